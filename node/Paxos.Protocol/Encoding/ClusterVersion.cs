@@ -12,6 +12,9 @@ internal readonly record struct ClusterVersion(byte Major, byte Minor) : ICompar
     /// <summary>The replica's state and a member's health have <see cref="Encoding.NumberedFields"/>.</summary>
     public static ClusterVersion NumberedFields { get; } = new(0, 8);
 
+    /// <summary>Batches are hashed with XXH3.</summary>
+    public static ClusterVersion XxHashBatches { get; } = new(0, 8);
+
     /// <summary>The newest that this program knows.</summary>
     public static ClusterVersion Newest => NumberedFields;
 

@@ -1,4 +1,5 @@
 using System.Buffers.Binary;
+using System.IO.Hashing;
 using System.Security.Cryptography;
 using Paxos.Protocol.Encoding;
 
@@ -42,7 +43,7 @@ public sealed class Batch : IEquatable<Batch>
     /// <exception cref="EncodingException">The bytes are not a batch.</exception>
     public IReadOnlyList<Command> Commands => commands ??= DecodeCommands(Bytes);
 
-    /// <summary>The first 64 bits of the SHA-256 of the bytes, computed on first use by any thread.</summary>
+    /// <summary>The first 64 bits of the bytes' SHA-256, or their XXH3, by the batch's kind. Any thread computes it on first use.</summary>
     public ulong Digest => digest != 0 ? digest : digest = ComputeDigest(Bytes.Span);
 
     /// <summary>
@@ -64,7 +65,7 @@ public sealed class Batch : IEquatable<Batch>
     public CommitDate? ReadDate()
     {
         var reader = new ByteReader(Bytes);
-        if ((BatchKind)reader.Byte() != BatchKind.Commands)
+        if ((BatchKind)reader.Byte() == BatchKind.Noop)
         {
             return null;
         }
@@ -78,7 +79,7 @@ public sealed class Batch : IEquatable<Batch>
     public static Batch Of(long clusterTime, IReadOnlyList<Command> commands)
     {
         ArgumentNullException.ThrowIfNull(commands);
-        return new Batch(Write(clusterTime, commands).Finish(), clusterTime, false, commands);
+        return Of(clusterTime, commands, version: null);
     }
 
     /// <summary>Reads a batch; its commands are decoded when they are needed.</summary>
@@ -92,10 +93,10 @@ public sealed class Batch : IEquatable<Batch>
             case BatchKind.Noop:
                 reader.ExpectEnd();
                 return Noop;
-            case BatchKind.Commands:
+            case BatchKind.Commands or BatchKind.CommandsWithXxHash:
                 return new Batch(bytes, reader.SignedVarint(), false, null);
             default:
-                throw new EncodingException($"A batch's kind must be 1 or 2. It is {kind:D}.");
+                throw new EncodingException($"A batch's kind must be 1 to 3. It is {kind:D}.");
         }
     }
 
@@ -112,19 +113,28 @@ public sealed class Batch : IEquatable<Batch>
     /// <summary><c>noop</c>, or the size and digest; never the content.</summary>
     public override string ToString() => IsNoop ? "noop" : $"{Bytes.Length}B#{Digest:x16}";
 
+    /// <param name="version">The cluster version; null while it is unknown.</param>
+    internal static Batch Of(long clusterTime, IReadOnlyList<Command> commands, ClusterVersion? version)
+    {
+        var kind = version >= ClusterVersion.XxHashBatches ? BatchKind.CommandsWithXxHash : BatchKind.Commands;
+        return new Batch(Write(clusterTime, commands, kind).Finish(), clusterTime, false, commands);
+    }
+
     /// <summary>Encodes a batch with a writer that <see cref="ByteWriter.Gathers"/>.</summary>
-    internal static ByteWriter Write(long clusterTime, IReadOnlyList<Command> commands)
+    internal static ByteWriter Write(long clusterTime, IReadOnlyList<Command> commands, BatchKind kind = BatchKind.Commands)
     {
         Invariant.Check(commands.Count is > 0 and <= CommandsMax, $"B1: a batch holds 1 to {CommandsMax} commands, not {commands.Count}");
         var writer = new ByteWriter(commands.Count * UsualCommandBytes) { Gathers = true };
-        return writer.Kind(BatchKind.Commands).SignedVarint(clusterTime).List(commands, WriteCommand);
+        return writer.Kind(kind).SignedVarint(clusterTime).List(commands, WriteCommand);
     }
 
     private static ulong ComputeDigest(ReadOnlySpan<byte> bytes)
     {
-        Span<byte> hash = stackalloc byte[SHA256.HashSizeInBytes];
-        SHA256.HashData(bytes, hash);
-        var value = BinaryPrimitives.ReadUInt64LittleEndian(hash);
+#pragma warning disable RS0030 // XXH3 does no I/O, although it is in that namespace.
+        var value = (BatchKind)bytes[0] == BatchKind.CommandsWithXxHash
+            ? XxHash3.HashToUInt64(bytes)
+            : BinaryPrimitives.ReadUInt64LittleEndian(SHA256.HashData(bytes));
+#pragma warning restore RS0030
         return value == 0 ? 1 : value;
     }
 
@@ -205,6 +215,9 @@ internal enum BatchKind : byte
 {
     Noop = 1,
     Commands = 2,
+
+    /// <summary>The same fields with a faster digest. It only has to detect accidents, which needs no SHA-256.</summary>
+    CommandsWithXxHash = 3,
 }
 
 /// <summary>The first byte of an encoded command.</summary>

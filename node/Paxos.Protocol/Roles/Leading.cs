@@ -200,7 +200,7 @@ internal sealed class Leading : ProposerState
     }
 
     private void Propose(long clusterTime, IReadOnlyList<Command> commands) =>
-        Phase2.Propose(Phase2.NextSlot, [Batch.Of(clusterTime, commands)]);
+        Phase2.Propose(Phase2.NextSlot, [Batch.Of(clusterTime, commands, Proposer.Membership.ClusterVersion)]);
 
     // Once a change of the acceptors is decided, round trips are not comparable: the other proposers measure to the new acceptors.
     private void TransferToBetterLeader()

@@ -38,6 +38,18 @@ public sealed class BatchTests
         Assert.Same(Batch.Noop, Batch.Decode(Batch.Noop.Bytes));
     }
 
+    // Snapshots and archives store sums of digests. The expected ones are from the reference implementations.
+    [Theory]
+    [InlineData(7, "02020104", 0x88E8434620258F59UL)]
+    [InlineData(8, "03020104", 0x5C6F44743024FA5CUL)]
+    public void The_digest_of_each_kind_stays(byte minorVersion, string bytes, ulong digest)
+    {
+        var batch = Batch.Of(1, [new PassTime()], new ClusterVersion(0, minorVersion));
+
+        Assert.Equal(bytes, Convert.ToHexString(batch.Bytes.Span));
+        Assert.Equal(digest, Batch.Decode(batch.Bytes).Digest);
+    }
+
     // The order of slots matters, and the hash of a part can be taken out of the whole.
     [Fact]
     public void Chain_hash_depends_on_the_order_and_can_be_split()

@@ -1,5 +1,6 @@
 using Paxos.Protocol.Encoding;
 using Paxos.Protocol.Gossip;
+using Paxos.Protocol.Log;
 using Paxos.Protocol.Roles;
 using Paxos.Simulator.Health;
 
@@ -49,6 +50,23 @@ public sealed class VersionScenarios : IDisposable
         cluster.Run(3_000);
 
         Assert.All(Known, version => Assert.Equal(ClusterVersion.Initial, version));
+    }
+
+    [Theory]
+    [InlineData(null, true)]
+    [InlineData("client1", false)]
+    public void Batches_are_hashed_with_XXH3_once_the_version_has_risen(string? older, bool isRaised)
+    {
+        Start(older);
+        var version = isRaised ? ClusterVersion.Newest : ClusterVersion.Initial;
+        cluster.RunUntil(() => cluster.World.Find("proposer1")!.Membership!.ClusterVersion == version, "the leader knows the version");
+        var log = cluster.World.Checkers.Log;
+        var before = log.Prefix;
+
+        Write();
+
+        Assert.True(log.Prefix > before);
+        Assert.Equal(isRaised ? BatchKind.CommandsWithXxHash : BatchKind.Commands, (BatchKind)log.Find(log.Prefix)!.Bytes.Span[0]);
     }
 
     [Fact]

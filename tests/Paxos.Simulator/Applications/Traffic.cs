@@ -54,6 +54,7 @@ internal sealed class Traffic
     /// <exception cref="ViolationException">A response or a learner's state is not what the log explains.</exception>
     public void CheckHistory()
     {
+        BatchKindChecker.Check(world.Checkers.Log);
         var replay = new LogReplay(world.Checkers.Log, world.Options.SessionTimeToLiveMilliseconds);
         var entries = users is null ? Book.Entries : CheckRights(replay);
         entries = quotas is null ? entries : new QuotaChecker(world.Counters).Check(entries, replay, world.Learners());
