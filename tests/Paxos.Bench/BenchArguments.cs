@@ -15,14 +15,15 @@ internal sealed record BenchArguments
     public const string Usage =
         """
         Usage: dotnet run -c Release --project tests/Paxos.Bench -- all|PART … [OPTION …]
-          against goals      documented, catch-up, snapshots, keys, archive, restore, page, usage, large, operator, fan-out, greedy,
-                             replica, replica-size, replica-source, replica-resync, stalls
-          beside etcd        loads, pods, memory, idle, failover; under limits (cgroups): scaling, absence, lists, flood
-          at a distance      zones, regions, cloud: beside etcd, with imitated delays of links and syncs; they need strace
-          alone              growth, sizing, acceptors, security, stages
-          to judge a change  paired, requests, which are not among all
-          when it is slow    slow, slow-member, leases, which are not among all either; slow syncs need strace
-          when it half fails gray and costly, beside etcd in network namespaces, as root; strain. They are not among all
+          all, which the manual shows:
+            beside etcd      loads, pods, failover, memory, idle, restore, stalls; with strace: zones, regions, cloud;
+                             under limits (cgroups): scaling, large, lists, flood, absence; in network namespaces: gray, costly
+            alone            documented, archive, security, stages, sizing
+          not among all:
+            to judge a change  paired, requests, growth
+            against goals      catch-up, snapshots, keys, fan-out, greedy, page, usage, acceptors, operator,
+                               replica, replica-size, replica-source, replica-resync
+            when it is slow    slow, slow-member, leases, strain; slow syncs need strace
           [--manual]                       writes the tables and pictures into docs/, and the README's figures
           [--output FOLDER]                for the samples and the picture of each part (default: artifacts/bench)
           [--systems etcd,combined,apart]  three etcd members, three nodes with all roles, ten nodes with one; ratios are to the first.
@@ -38,17 +39,17 @@ internal sealed record BenchArguments
           [--curves acceptors,values,keys,watchers,connections]
                                            what grows in growth (default: all)
           [--steps N,N]                    the amounts of a single curve, such as 10000,10000000 for keys
-          [--percents N,N]                 sizes in stalls; 100 is 300,000 keys and 20,000 watches (default: 100,1000)
+          [--percents N,N]                 sizes in stalls; 100 is 300,000 keys and 20,000 watches (default: 100)
           [--rounds N]                     repetitions, the systems in turns (default: 3; security runs three times as many)
-          [--seconds N]                    how long each run is measured (default: 3 to 30, by part); in paired, warmed up (default: 0)
+          [--seconds N]                    how long each run is measured (default: 1 to 60, by part); in paired, warmed up (default: 0)
           [--kills N]                      how often each leader is killed (default: 10)
           [--changes N]                    how often acceptors replaces, grows, shrinks or moves (default: 24)
           [--mebibytes N]                  how far behind catch-up begins, and the size of the snapshot in restore (default: 1024)
           [--clusters N] [--minutes N]     how many clusters the operator keeps, and for how long (default: 100 and 5)
-          [--absent-megabytes N]           written in absence; three times as much disk is needed (default: 5000)
+          [--absent-megabytes N]           written in absence; three times as much disk is needed (default: 2000)
           [--list-megabytes N]             what one list returns, 500 keys of 2 KiB for each (default: 200)
           [--flood-writers N]              (default: 3000)
-          [--store-mebibytes N]            the values of the store in large, 1000 at least (default: 8192)
+          [--store-mebibytes N]            the values of the store in large, 1000 at least (default: 4096)
           [--limit-mebibytes N]            of each process in lists and flood (default: 7168 and twice a list)
           [--round-trips N,N]              ms between nodes (default: 2,20,80,200,400 in slow; 400 in slow-member; 0 in leases)
           [--syncs N,N]                    ms added to each sync (default: 2,100,1000 in slow; 1000 in slow-member; 0 in leases)
@@ -62,8 +63,7 @@ internal sealed record BenchArguments
     private static readonly string[] Paths = ["--other", "--etcd", "--client", "--output"];
 
     /// <summary>The parts.</summary>
-    public static IReadOnlyList<string> All { get; } =
-        [.. Bench.Parts.OfManual, "requests", "paired", "slow", "slow-member", "leases", "gray", "costly", "strain"];
+    public static IReadOnlyList<string> All { get; } = [.. Bench.Parts.OfManual, .. Bench.Parts.Others];
 
     /// <summary>The systems.</summary>
     public static IReadOnlyList<string> AllSystems { get; } = ["etcd", "combined", "zoned", "apart", AnswerOnly.SystemName];
@@ -95,7 +95,7 @@ internal sealed record BenchArguments
     public IReadOnlyList<string> Loads { get; private init; } = AllLoads;
 
     /// <summary>The sizes of the part <c>stalls</c>, relative to the usual ones.</summary>
-    public IReadOnlyList<int> Percents { get; private init; } = [100, 1_000];
+    public IReadOnlyList<int> Percents { get; private init; } = [100];
 
     public int Rounds { get; private init; } = 3;
 

@@ -20,6 +20,8 @@ internal static class Benchmark
         var parts = new Parts(arguments, progress);
         var missesGoal = false;
         Directory.CreateDirectory(arguments.Output);
+        var manual = arguments.WritesManual ? new Manual(Programs.FindRoot()) : null;
+        manual?.Begin(arguments.Parts, $"{Machine.Describe()}{await parts.DescribePeersAsync("loads")}");
         foreach (var part in arguments.Parts)
         {
             await progress.WriteLineAsync($"Measuring: {part}.");
@@ -40,10 +42,7 @@ internal static class Benchmark
                 await File.WriteAllTextAsync($"{file}.svg", new Plot(report.Panels).Draw());
             }
 
-            if (arguments.WritesManual)
-            {
-                new Manual(Programs.FindRoot()).Write(part, report, method);
-            }
+            manual?.Write(part, report, command);
         }
 
         return !missesGoal;

@@ -20,17 +20,22 @@ internal sealed class Parts(BenchArguments arguments, TextWriter progress)
     private static readonly string[] Comparing =
     [
         "loads", "zones", "regions", "cloud", "pods", "requests", "paired", "memory", "failover", "absence", "lists", "flood", "large",
-        "replica", "replica-size", "replica-source", "replica-resync", "stalls", "gray", "costly", "scaling", "idle",
+        "replica", "replica-size", "replica-source", "replica-resync", "stalls", "gray", "costly", "scaling", "idle", "restore",
     ];
 
     private readonly OverloadParts overload = new(arguments, progress);
 
-    /// <summary>The parts of the manual, in its order.</summary>
+    /// <summary>The parts that have a table in the manual.</summary>
     public static IReadOnlyList<string> OfManual { get; } =
     [
-        "documented", "loads", "zones", "regions", "cloud", "pods", "scaling", "memory", "idle", "failover", "absence", "lists", "flood",
-        "fan-out", "greedy", "growth", "catch-up", "snapshots", "keys", "archive", "restore", "page", "usage", "large", "sizing",
-        "replica", "replica-size", "replica-source", "replica-resync", "acceptors", "stalls", "security", "operator", "stages",
+        "loads", "documented", "zones", "regions", "cloud", "scaling", "pods", "failover", "memory", "idle", "archive", "restore", "large",
+        "lists", "flood", "absence", "stalls", "gray", "costly", "security", "stages", "sizing",
+    ];
+
+    public static IReadOnlyList<string> Others { get; } =
+    [
+        "paired", "requests", "growth", "catch-up", "snapshots", "keys", "fan-out", "greedy", "page", "usage", "acceptors", "operator",
+        "replica", "replica-size", "replica-source", "replica-resync", "slow", "slow-member", "leases", "strain",
     ];
 
     /// <summary>The versions of the other programs in a part, each after a semicolon.</summary>
@@ -38,7 +43,7 @@ internal sealed class Parts(BenchArguments arguments, TextWriter progress)
     {
         var systems = Comparing.Contains(part) ? SystemsOf(part) : [];
         var goClient = part is "loads" or "zones" or "regions" or "scaling" ? await GoClient.FindAsync(arguments.Client) : null;
-        return (systems.Contains("etcd") ? $"; {await EtcdCluster.ReadVersionAsync(arguments.Etcd)}" : "")
+        return (systems.Contains("etcd") ? $"; {await EtcdCluster.ReadNameAsync(arguments.Etcd)}" : "")
             + (part is "requests" or "memory" ? $"; client: {BuiltInClient.Name}" : "")
             + (goClient is not null ? $"; client: {await goClient.ReadNameAsync()}" : "");
     }
@@ -58,7 +63,7 @@ internal sealed class Parts(BenchArguments arguments, TextWriter progress)
                 var cloud = new CloudCosts(arguments, await GoClient.FindAsync(arguments.Client), progress);
                 return Goals(await cloud.MeasureAsync(SystemsOf(part)));
             case "scaling":
-                var scaling = new Scaling(arguments, await GoClient.FindAsync(arguments.Client), Seconds(4), progress);
+                var scaling = new Scaling(arguments, await GoClient.FindAsync(arguments.Client), Seconds(2), progress);
                 return ScalingReport.Of(await scaling.MeasureAsync(SystemsOf(part)));
             case "idle":
                 return await new IdleMembers(arguments, progress).MeasureAsync(SystemsOf(part));
@@ -75,9 +80,9 @@ internal sealed class Parts(BenchArguments arguments, TextWriter progress)
             case "absence" or "lists" or "flood" or "fan-out" or "greedy":
                 return await MeasureOverloadAsync(part);
             case "gray":
-                return Goals(await new GrayFailures(arguments, progress).MeasureAsync(SystemsOf(part)));
+                return await new GrayFailures(arguments, progress).MeasureAsync(SystemsOf(part));
             case "costly":
-                return Goals(await new CostlyWrites(arguments, Seconds(20), progress).MeasureAsync(SystemsOf(part)));
+                return await new CostlyWrites(arguments, Seconds(20), progress).MeasureAsync(SystemsOf(part));
             case "strain":
                 return Goals(await new Strain(Seconds(20), arguments.Other, progress).MeasureAsync(SystemsOf(part)));
             case "growth":
@@ -87,13 +92,13 @@ internal sealed class Parts(BenchArguments arguments, TextWriter progress)
             case "snapshots":
                 return Goals(await new DuringSnapshots(Seconds(30)).MeasureAsync());
             case "stalls":
-                return Goals(await new Stalls(arguments, progress).MeasureAsync(SystemsOf(part)));
+                return await new Stalls(arguments, progress).MeasureAsync(SystemsOf(part));
             case "keys":
                 return Goals(await ManyKeys.MeasureAsync());
             case "archive":
-                return Goals(await new Archiving(arguments.Rounds * 3, progress).MeasureAsync());
+                return Goals(await new Archiving(arguments.Rounds * 2, progress).MeasureAsync());
             case "restore":
-                return Goals(await new Restoring(arguments.Mebibytes, progress).MeasureAsync());
+                return Goals(await new Restoring(arguments.Mebibytes, arguments.Etcd ?? EtcdPrograms.Server, progress).MeasureAsync());
             case "replica":
                 return Goals(await new ReplicaLag(arguments, Seconds(60), progress).MeasureAsync());
             case "replica-source":
@@ -113,15 +118,15 @@ internal sealed class Parts(BenchArguments arguments, TextWriter progress)
             case "acceptors":
                 return Tabled(await new AcceptorChanges(arguments.Changes, progress).MeasureAsync(), ResultTables.Of);
             case "security":
-                return Tabled(await new SecurityCosts(arguments.Rounds * 3, Seconds(3), progress).MeasureAsync(), ResultTables.Of);
+                return Tabled(await new SecurityCosts(arguments.Rounds * 3, Seconds(1), progress).MeasureAsync(), ResultTables.Of);
             case "operator":
                 return Goals(await new ManyClusters(Programs.FindRoot(), arguments.Clusters, arguments.Minutes, progress).MeasureAsync());
             default:
                 return part == "stages" ? Tabled(StagesAlone.Measure(), ResultTables.Of) : await MeasureSlownessAsync(part);
         }
-
-        Report Goals(IReadOnlyList<Figure> figures) => new(figures, ResultTables.Of(part, figures));
     }
+
+    private static Report Goals(IReadOnlyList<Figure> figures) => new(figures, ResultTables.Of(figures));
 
     private static Report Tabled<T>(T results, Func<T, Table> tabulate)
         where T : notnull => new(results, tabulate(results));
@@ -172,8 +177,7 @@ internal sealed class Parts(BenchArguments arguments, TextWriter progress)
                 return new(flood, OverloadTables.Of(flood, arguments.Overload));
             default:
                 var crowds = new Crowds(await PaxosCluster.FindNodeAsync(), arguments.Slowness.Tls, progress);
-                var figures = await (part == "fan-out" ? crowds.MeasureFanOutAsync() : crowds.MeasureGreedAsync());
-                return new(figures, ResultTables.Of(part, figures));
+                return Goals(await (part == "fan-out" ? crowds.MeasureFanOutAsync() : crowds.MeasureGreedAsync()));
         }
     }
 
@@ -199,10 +203,10 @@ internal sealed class Parts(BenchArguments arguments, TextWriter progress)
     private async Task<Report> MeasureLoadsAsync(string part, Place? place)
     {
         var client = await GoClient.FindAsync(arguments.Client);
-        var results = await new UsualLoads(arguments, client, Seconds(3), progress).MeasureAsync(SystemsOf(part), place);
-        return new(results, LoadTable.Of(results) with { Section = part })
+        var results = await new UsualLoads(arguments, client, Seconds(2), progress).MeasureAsync(SystemsOf(part), place);
+        return new(results, LoadTable.Of(results))
         {
-            Headline = place == Place.Zones ? Headline.Of(results) : null,
+            Headline = place == Place.Zones ? Headline.Of(await EtcdCluster.ReadNameAsync(arguments.Etcd), results) : null,
             Figures = [.. LoadTable.ToFigures(results)],
         };
     }

@@ -15,6 +15,9 @@ internal sealed record Figure(
     /// <summary>Whether the goal is reached; a figure without one always is.</summary>
     public bool IsMet => !(Value < AtLeast) && !(Value > AtMost);
 
+    /// <summary>The value with its unit, for people.</summary>
+    public string Amount => (Value >= 100 ? Table.Text($"{Value:#,0} {Unit}") : Table.Text($"{Value:0.##} {Unit}")).TrimEnd();
+
     /// <summary>The goal, for people.</summary>
     public string Goal
     {

@@ -14,15 +14,10 @@ internal sealed class IdleMembers(BenchArguments arguments, TextWriter progress)
 
     public async Task<Report> MeasureAsync(string[] names)
     {
-        Figure[][] columns = [];
+        IReadOnlyList<Figure>[] columns = [];
         await SystemStart.WithAllAsync(
             names, arguments, async systems => columns = await Task.WhenAll(systems.Cast<IMemberSystem>().Select(MeasureAsync)));
-        var rows = columns[0].Select(string[] (figure, row) =>
-            [figure.Name, .. columns.Select(column => Table.Text($"{column[row].Value:#,0.#} {figure.Unit}"))]);
-        return new(columns, new Table("idle", ["an idle member", .. names], rows))
-        {
-            Figures = columns.ElementAtOrDefault(Array.IndexOf(names, "combined")) ?? [],
-        };
+        return Comparison.Of("an idle member", names.Zip(columns).ToDictionary());
     }
 
     private static async Task<double> MeasureRateAsync(ISystem system, Func<int, double> readCounter)
@@ -32,7 +27,7 @@ internal sealed class IdleMembers(BenchArguments arguments, TextWriter progress)
         return before.Max(process => readCounter(process.Key) - process.Value) / Span.TotalSeconds;
     }
 
-    private async Task<Figure[]> MeasureAsync(IMemberSystem system)
+    private async Task<IReadOnlyList<Figure>> MeasureAsync(IMemberSystem system)
     {
         await progress.WriteLineAsync($"{system.Name} idles for {(Settling + Span).TotalSeconds} s.");
         using var probe = new StoreProbe(system);

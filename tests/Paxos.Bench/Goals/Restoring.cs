@@ -9,7 +9,7 @@ namespace Paxos.Bench.Goals;
 
 /// <summary>How soon three combined nodes serve from an archive and from a snapshot of etcd, and how fast an archive is verified.</summary>
 /// <param name="mebibytes">The values in etcd's snapshot.</param>
-internal sealed class Restoring(int mebibytes, TextWriter progress)
+internal sealed class Restoring(int mebibytes, string etcdServer, TextWriter progress)
 {
     private const int SnapshotValueBytes = 16 << 10;
 
@@ -87,7 +87,7 @@ internal sealed class Restoring(int mebibytes, TextWriter progress)
     {
         await progress.WriteLineAsync($"Writing {mebibytes} MiB to etcd.");
         double theirs;
-        await using (var etcd = await EtcdCluster.StartAsync(() => EtcdPrograms.Server, "--quota-backend-bytes=8000000000"))
+        await using (var etcd = await EtcdCluster.StartAsync(() => etcdServer, "--quota-backend-bytes=8000000000"))
         {
             await Load.FillAsync(etcd, mebibytes, SnapshotValueBytes);
             await Command.RunAsync(".", EtcdPrograms.Client, "--endpoints", $"{etcd.Endpoints[0]}", "snapshot", "save", file);

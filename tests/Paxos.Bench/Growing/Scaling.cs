@@ -7,7 +7,7 @@ namespace Paxos.Bench.Growing;
 
 /// <param name="Line">The kind of cluster, which is one line of the picture.</param>
 /// <param name="Details">What its machines do.</param>
-/// <param name="Samples">The median of each of <see cref="Scaling.Loads"/>, as far as they were measured.</param>
+/// <param name="Samples">The median of each of <see cref="Scaling.Loads"/>.</param>
 internal sealed record ScalingPoint(string Line, string Details, int Machines, IReadOnlyList<Sample> Samples);
 
 /// <summary>What more machines give. A process with a seventh of a core stands for a machine.</summary>
@@ -72,19 +72,9 @@ internal sealed class Scaling(BenchArguments arguments, GoClient client, int sec
     // 8 and 14 are the machines of the smallest and the largest cluster with separate roles.
     private async Task MeasureEtcdAsync(string etcd)
     {
-        // A server without a proxy is refused before minutes of measurements would be lost.
-        var trial = await EtcdProxies.StartAsync(count: 1, () => etcd);
-        await trial.DisposeAsync();
-
         foreach (var members in new[] { 3, 8, 14 })
         {
             await MeasureAsync("etcd", $"{members} members", etcd, async next => await EtcdCluster.StartAsync(members, next));
-        }
-
-        foreach (var proxies in new[] { 8 - 3, 14 - 3 })
-        {
-            await MeasureAsync("etcd with proxies", $"3 members and {proxies} proxies", etcd, async next =>
-                await EtcdProxies.StartAsync(proxies, next));
         }
     }
 
@@ -122,10 +112,7 @@ internal sealed class Scaling(BenchArguments arguments, GoClient client, int sec
     {
         var callers = Math.Min(CallersMax, CallersPerEndpoint * system.Endpoints.Count);
         var medians = new List<Sample>();
-
-        // With so little CPU time, etcd's proxies cancel their watch streams.
-        var loads = Loads.TakeWhile(load => load.Name != "watched" || system is not EtcdProxies);
-        foreach (var load in loads.Select(it => it with { Options = it.Options.Replace("=N", $"={callers}", StringComparison.Ordinal) }))
+        foreach (var load in Loads.Select(it => it with { Options = it.Options.Replace("=N", $"={callers}", StringComparison.Ordinal) }))
         {
             var samples = new List<Sample>();
             while (samples.Count < arguments.Rounds)

@@ -4,7 +4,8 @@ using Paxos.Bench.Rounds;
 namespace Paxos.Bench.Output;
 
 /// <summary>The README's figures: the rates of three combined nodes and of etcd under some of the usual loads.</summary>
-internal sealed record Headline(IReadOnlyList<(double Ours, double Etcd)> Rates)
+/// <param name="Etcd">Its name and version.</param>
+internal sealed record Headline(string Etcd, IReadOnlyList<(double Ours, double Etcd)> Rates)
 {
     private static readonly (string Load, string English, string Portuguese)[] Rows =
     [
@@ -15,25 +16,24 @@ internal sealed record Headline(IReadOnlyList<(double Ours, double Etcd)> Rates)
     ];
 
     public string English =>
-        Markdown(CultureInfo.InvariantCulture, ["a second", "this store", "etcd", "ratio"], Rows.Select(row => row.English));
+        Markdown(CultureInfo.InvariantCulture, ["a second", "this store", Etcd, "ratio"], Rows.Select(row => row.English));
 
     public string Portuguese => Markdown(
         new NumberFormatInfo { NumberGroupSeparator = ".", NumberDecimalSeparator = "," },
-        ["por segundo", "este banco", "etcd", "razão"],
+        ["por segundo", "este banco", Etcd, "razão"],
         Rows.Select(row => row.Portuguese));
 
     /// <summary>Null unless all of them were measured.</summary>
-    public static Headline? Of(IReadOnlyList<LoadSamples> results)
+    public static Headline? Of(string etcd, IReadOnlyList<LoadSamples> results)
     {
         double Rate(string load, string system) =>
             results.FirstOrDefault(one => one.Load.Name == load && one.System == system)?.Median.PerSecond ?? 0;
 
         var rates = Rows.Select(row => (Ours: Rate(row.Load, "combined"), Etcd: Rate(row.Load, "etcd"))).ToList();
-        return rates.All(rate => rate is { Ours: > 0, Etcd: > 0 }) ? new(rates) : null;
+        return rates.All(rate => rate is { Ours: > 0, Etcd: > 0 }) ? new(etcd, rates) : null;
     }
 
     private string Markdown(IFormatProvider format, string[] titles, IEnumerable<string> names) => new Table(
-        "headline",
         titles,
         names.Zip(Rates, (name, rate) => new[]
         {

@@ -2,7 +2,7 @@ namespace Paxos.Bench.Output;
 
 /// <summary>
 /// Writes results into the manual. Each goes between the comments <c>&lt;!-- NAME --&gt;</c> and <c>&lt;!-- /NAME --&gt;</c>, and the text
-/// around them stays.
+/// around them stays. All of them are from one setup, which the manual states once.
 /// </summary>
 /// <param name="root">The top folder of the sources.</param>
 internal sealed class Manual(string root)
@@ -10,21 +10,37 @@ internal sealed class Manual(string root)
     private static readonly string[] Pages =
         ["docs/reference/performance.md", "docs/internals/measurements.md", "docs/internals/speed.md", "docs/reference/memory.md"];
 
-    /// <param name="method">How the part was run, and on what.</param>
-    /// <exception cref="NotSupportedException">A page lacks the comments of a result.</exception>
-    public void Write(string part, Report report, string method)
+    /// <summary>A run of all parts replaces the setup and empties its tables. Single parts must have the setup that is stated.</summary>
+    /// <param name="setup">The machine, and the versions of etcd and its client.</param>
+    /// <exception cref="NotSupportedException">The other tables are from another setup.</exception>
+    public void Begin(IReadOnlyList<string> parts, string setup)
     {
-        foreach (var section in report.Tables.GroupBy(table => table.Section, table => table.ToMarkdown()))
+        var statement = $"\n{setup}.\n";
+        if (parts.SequenceEqual(Parts.OfManual))
         {
-            var page = Pages.FirstOrDefault(one => Read(one).Contains($"<!-- {section.Key} -->", StringComparison.Ordinal), Pages[0]);
-            Replace(page, section.Key, $"\n{string.Join('\n', section)}\n<sub>{method}</sub>\n");
+            Replace("setup", statement);
+            foreach (var part in parts)
+            {
+                Replace(part, "\nNot measured.\n");
+            }
         }
+        else if (!Read(Pages[0]).Contains(statement, StringComparison.Ordinal))
+        {
+            throw new NotSupportedException(
+                $"The manual's figures must have one setup, and {Pages[0]} states another than: {setup}. Run all, or omit --manual.");
+        }
+    }
+
+    /// <param name="command">How the part was run.</param>
+    /// <exception cref="NotSupportedException">A page lacks the comments of a result.</exception>
+    public void Write(string part, Report report, string command)
+    {
+        Replace(part, $"\n{string.Join('\n', report.Tables.Select(table => table.ToMarkdown()))}\n<sub>`{command}`</sub>\n");
 
         // The manual does not show every picture.
-        var picture = Path.Combine(root, "docs", "figures", $"{part}.svg");
         if (part == "scaling")
         {
-            File.WriteAllText(picture, new Plot(report.Panels).Draw());
+            File.WriteAllText(Path.Combine(root, "docs", "figures", $"{part}.svg"), new Plot(report.Panels).Draw());
         }
 
         if (report.Headline is { } headline)
@@ -35,6 +51,9 @@ internal sealed class Manual(string root)
     }
 
     private string Read(string page) => File.ReadAllText(Path.Combine(root, page));
+
+    private void Replace(string name, string content) =>
+        Replace(Pages.FirstOrDefault(page => Read(page).Contains($"<!-- {name} -->", StringComparison.Ordinal), Pages[0]), name, content);
 
     private void Replace(string page, string name, string content)
     {

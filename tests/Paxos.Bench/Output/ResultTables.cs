@@ -12,22 +12,15 @@ internal static class ResultTables
 {
     private static readonly string[] Details = ["p99 ms", "CPU µs"];
 
-    public static Table Of(string part, IReadOnlyList<Figure> figures) => new(
-        part,
-        ["figure", "measured", "details"],
-        figures.Select(figure => Row(
-            figure.Name,
-            $"{(figure.Value >= 100 ? Text($"{figure.Value:#,0}") : Text($"{figure.Value:0.##}"))} {figure.Unit}".TrimEnd(),
-            figure.Details)));
+    public static Table Of(IReadOnlyList<Figure> figures) =>
+        new(["figure", "measured", "details"], figures.Select(figure => Row(figure.Name, figure.Amount, figure.Details)));
 
     public static Table Of(IReadOnlyList<RunSamples> results) => new(
-        "requests",
         ["run", "system", "/s", .. Details],
         results.GroupBy(result => result.Run).SelectMany(run => run.Select(result =>
             Row([result == run.First() ? $"{run.Key}" : "", result.System, .. Cells(result.Median)]))));
 
     public static Table Of(IReadOnlyList<PairedResult> results) => new(
-        "paired",
         [$"a second (ratio to {results[0].System} ± standard error)", .. results.Select(result => result.System).Distinct()],
         results.GroupBy(result => result.Run).Select(run => Row([run.Key, .. run.Select(result => Text($"{result.PerSecond.Average():#,0}")
             + (result == run.First() ? "" : Text($" ({result.Ratios.Average():0.000} ± {result.Error:0.000})"))
@@ -44,7 +37,7 @@ internal static class ResultTables
             ("MiB after it", result => result.Restarted),
         ];
         var ratios = bySystem.Keys.Skip(1).Select(system => bySystem.Count == 2 ? "ratio" : $"ratio of {system}");
-        return new("memory", ["figure", .. bySystem.Keys, .. ratios], figures.Select(figure => Row(
+        return new(["figure", .. bySystem.Keys, .. ratios], figures.Select(figure => Row(
         [
             figure.Title,
             .. bySystem.Values.Select(it => Text($"{figure.Of(it):#,0.0}")),
@@ -53,7 +46,6 @@ internal static class ResultTables
     }
 
     public static Table Of(IReadOnlyDictionary<string, IReadOnlyList<double>> failovers) => new(
-        "failover",
         ["ms until a write is answered after a kill of the leader", "kills", "p50", "p95", "most"],
         failovers.Select(system => Spread(system.Key, system.Value.Select(seconds => seconds * 1_000))));
 
@@ -61,14 +53,12 @@ internal static class ResultTables
     {
         string[] beside = curve.Beside is { Title: var title } ? [title] : [];
         return new(
-            $"growth-{curve.Name}",
             [curve.Name, .. curve.Workloads.SelectMany(kind => Row([$"{kind} /s".ToLowerInvariant(), .. Details, .. beside]))],
             points.GroupBy(point => point.At).Select(step => Row([curve.Label(step.Key), .. step.SelectMany(point =>
                 Cells(point.Median).Concat(beside.Select(_ => Text($"{curve.Beside!.Value.Of(point):#,0.#}"))))])));
     }
 
     public static Table Of(ChangeResults results) => new(
-        "acceptors",
         ["ms", "samples", "p50", "p95", "most"],
         [
             Spread("longest pause of writes, with a change", results.Changes.Select(change => change.PauseMs)),
@@ -81,13 +71,12 @@ internal static class ResultTables
         Text($"{results.Answered:#,0} writes were answered, and {results.Failed} failed."));
 
     public static Table Of(SecurityResults results) => new(
-        "security",
         [$"{SecurityCosts.Puts}", "/s", .. Details, "baseline", "ratio", "min", "max"],
         results.Cases.Select(one => Row([one.Name, .. Cells(Sample.MedianOf(one.Samples)), .. RatioOf(one, results)])),
         $"Logins of all rounds: {string.Join(", ", results.Logins.Select(end => Text($"{end.Value:#,0} {end.Key}")))}.");
 
     public static Table Of(IReadOnlyList<Stage> stages) =>
-        new("stages", ["part", "alone, /s", "details"], stages.Select(it => Row(it.Name, Text($"{it.PerSecond:#,0}"), it.Details)));
+        new(["part", "alone, /s", "details"], stages.Select(it => Row(it.Name, Text($"{it.PerSecond:#,0}"), it.Details)));
 
     /// <summary>The smallest value that this share of them does not exceed.</summary>
     public static double Percentile(IReadOnlyList<double> sorted, double share) => sorted[(int)Math.Ceiling(share * sorted.Count) - 1];

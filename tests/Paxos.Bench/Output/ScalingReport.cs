@@ -13,7 +13,7 @@ internal static class ScalingReport
     {
         string[] titles = ["cluster", "machines", .. Scaling.Loads.Select(load => $"{load.Title} a second")];
         var separate = points.Where(point => point.Line == Scaling.Separate).ToList();
-        return new(points, new Table("scaling", titles, points.Select(ToRow)))
+        return new(points, new Table(titles, points.Select(ToRow)))
         {
             Panels = [.. Loads.Select(load => ToPanel(points, load))],
             Figures = separate is [var one, .., var four] ? [.. Loads.Select(load => ToFigure(one, four, load))] : [],
@@ -27,7 +27,6 @@ internal static class ScalingReport
         $"{point.Line}: {point.Details}",
         $"{point.Machines}",
         .. point.Samples.Select((it, load) => Text($"{RateOf(point, load):#,0}") + (it.Failed > 0 ? $", {it.Failed} failed" : "")),
-        .. Loads.Skip(point.Samples.Count).Select(_ => "not measured"),
     ];
 
     private static Figure ToFigure(ScalingPoint one, ScalingPoint four, int load) => new(
@@ -39,8 +38,7 @@ internal static class ScalingReport
     private static Panel ToPanel(IReadOnlyList<ScalingPoint> points, int load)
     {
         var steps = points.Select(point => point.Machines).Distinct().Order().ToList();
-        var lines = points.Where(point => load < point.Samples.Count)
-            .GroupBy(point => point.Line, point => ((double)steps.IndexOf(point.Machines), RateOf(point, load)));
+        var lines = points.GroupBy(point => point.Line, point => ((double)steps.IndexOf(point.Machines), RateOf(point, load)));
         return new(
             $"{Scaling.Loads[load].Title} a second, by machines",
             [.. lines.Select(line => (line.Key, line.ToArray()))],

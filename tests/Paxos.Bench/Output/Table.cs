@@ -3,9 +3,8 @@ using System.Globalization;
 namespace Paxos.Bench.Output;
 
 /// <summary>A table of results.</summary>
-/// <param name="Section">The name of its place in the manual, which several tables may share.</param>
 /// <param name="Note">A sentence below it; empty for none.</param>
-internal sealed record Table(string Section, IReadOnlyList<string> Titles, IEnumerable<string[]> Rows, string Note = "")
+internal sealed record Table(IReadOnlyList<string> Titles, IEnumerable<string[]> Rows, string Note = "")
 {
     public static string Text(FormattableString text) => text.ToString(CultureInfo.InvariantCulture);
 

@@ -14,19 +14,17 @@ internal sealed class CostlyWrites(BenchArguments arguments, int seconds, TextWr
 
     private static readonly TimeSpan Cost = TimeSpan.FromMilliseconds(50);
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(20);
-
-    // For the slow learner to catch up, and for its client node to return to it.
-    private static readonly TimeSpan Respite = TimeSpan.FromSeconds(8);
+    private static readonly TimeSpan ReturnTimeout = TimeSpan.FromMinutes(3);
 
     /// <exception cref="NotSupportedException">The machine allows no network namespaces.</exception>
-    public async Task<IReadOnlyList<Figure>> MeasureAsync(IReadOnlyList<string> systems)
+    public async Task<Report> MeasureAsync(IReadOnlyList<string> systems)
     {
         if (await Networks.ObstacleAsync() is { } obstacle)
         {
             throw new NotSupportedException($"The part costly needs network namespaces, but {obstacle}.");
         }
 
-        var figures = new List<Figure>();
+        var bySystem = new Dictionary<string, IReadOnlyList<Figure>>();
         foreach (var system in systems)
         {
             await using var cluster = new IsolatedCluster();
@@ -36,16 +34,15 @@ internal sealed class CostlyWrites(BenchArguments arguments, int seconds, TextWr
                 await progress.WriteLineAsync(Table.Text($"{system}: {await QueueCallers.FillAsync(filler, Cost):N0} keys"));
             }
 
-            Figure[] own =
+            bySystem[system] =
             [
                 .. await MeasureFloodAsync("at one node", cluster, [cluster.Serving.Last()], Load.Timeout),
                 .. await MeasureFloodAsync("at all nodes, with a deadline of 0.2 s", cluster, [.. cluster.Serving], 4 * Cost),
                 await MeasureLagAsync(cluster),
             ];
-            figures.AddRange(own.Select(it => it with { Name = $"{system}: {it.Name}", AtMost = system == "etcd" ? null : it.AtMost }));
         }
 
-        return figures;
+        return Comparison.Of($"{Callers} callers", bySystem);
     }
 
     private static Uri AddressOf(IsolatedMember member) => new($"http://{member.Client!.Endpoint}");
@@ -61,6 +58,18 @@ internal sealed class CostlyWrites(BenchArguments arguments, int seconds, TextWr
         }
 
         return clock.Elapsed.TotalSeconds;
+    }
+
+    // A trial measures nothing while the learner is still catching up, or its client node has not returned to it.
+    private static async Task UntilUsedAsync(IsolatedCluster cluster, IsolatedMember learner)
+    {
+        await TimeRecoveryAsync(cluster);
+        if (cluster.Nodes is { } nodes)
+        {
+            var client = nodes.Of("client").FirstOrDefault(node => node.Name == learner.Name) ?? nodes.Of("client")[0];
+            await Wait.UntilAsync(
+                $"{client.Name} uses {learner.Name}", async () => (await client.LookAsync())?.Learner == learner.Name, ReturnTimeout);
+        }
     }
 
     private async Task<Figure[]> MeasureFloodAsync(string name, IsolatedCluster cluster, IsolatedMember[] targets, TimeSpan timeout)
@@ -82,9 +91,9 @@ internal sealed class CostlyWrites(BenchArguments arguments, int seconds, TextWr
         connections.ForEach(connection => connection.Dispose());
         return
         [
-            new($"{Callers} callers {name}: others' lost leases", lost, "", AtMost: 0, Details: $"{done} transactions succeeded"),
-            new("another caller's put and get, p99", latency.P99Ms, "ms", AtMost: 500, Details: $"{latency.Failed} failed"),
-            new("a put and a get take under 50 ms each after", recovery, "s", AtMost: 2),
+            new($"{name}: others' lost leases", lost, "", AtMost: 0, Details: $"{done} transactions succeeded"),
+            new("… the polite caller's p99", Math.Round(latency.P99Ms), "ms", AtMost: 500, Details: $"{latency.Failed} failed"),
+            new("… until calls take under 50 ms again", recovery, "s", AtMost: 2),
         ];
     }
 
@@ -94,18 +103,19 @@ internal sealed class CostlyWrites(BenchArguments arguments, int seconds, TextWr
         while (outages.Count < arguments.Rounds)
         {
             outages.Add(await TimeOutageAsync(cluster));
-            await Task.Delay(Respite);
+            await progress.WriteLineAsync(Table.Text($"A slow learner costs {outages[^1]:0.0} s."));
         }
 
-        var all = string.Join(", ", outages.Select(outage => Table.Text($"{outage:0.0}")));
-        return new("one learner falls behind: a client node does not serve for at most", outages.Max(), "s", AtMost: 5, Details: all);
+        return new("one learner is too slow: a client node's longest outage", outages.Max(), "s", AtMost: 5);
     }
 
-    // Client nodes spread over the learners in the order of their names, so the first one uses the slow learner.
     private async Task<double> TimeOutageAsync(IsolatedCluster cluster)
     {
         var leader = await cluster.FindLeaderAsync();
         var slow = cluster.Members.FirstOrDefault(member => member.Name == "learner1") ?? cluster.Serving.First(it => it != leader);
+        await UntilUsedAsync(cluster, slow);
+
+        // Client nodes spread over the learners in the order of their names, so the first one uses the slow learner.
         using var connection = Connect(slow.Client is null ? cluster.Serving.ElementAt(1) : leader!);
         using var over = new CancellationTokenSource(TimeSpan.FromSeconds(seconds / 2.0));
         await using var stutter = new Stutter(slow.ProcessId, _ => (200, 30));

@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using Paxos.Bench.Output;
 
 namespace Paxos.Bench.Overload;
 
@@ -43,6 +44,7 @@ internal sealed class Lists(OverloadOptions options, int rounds, int seconds, Te
                 foreach (var (cluster, own) in clusters.Zip(times).Where(pair => pair.Second.TrueForAll(time => time.Failure is null)))
                 {
                     own.Add(await MeasureOneAsync(cluster.Endpoints[0].Uri, form));
+                    await progress.WriteLineAsync($"{cluster.Name}: {own[^1].Failure ?? Table.Text($"{own[^1].Seconds:0.000} s")}");
                     await cluster.ReviveAsync();
                 }
             }

@@ -9,13 +9,13 @@ internal sealed record OverloadOptions
     public const int OtherRolesMebibytes = 1024;
 
     /// <summary>What is written while a learner is away.</summary>
-    public int AbsentMegabytes { get; init; } = 5_000;
+    public int AbsentMegabytes { get; init; } = 2_000;
 
     /// <summary>What one list returns.</summary>
     public int ListMegabytes { get; init; } = 200;
 
     /// <summary>The values of the store that is larger than memory.</summary>
-    public int StoreMebibytes { get; init; } = 8_192;
+    public int StoreMebibytes { get; init; } = 4_096;
 
     public int FloodWriters { get; init; } = 3_000;
 

@@ -34,7 +34,6 @@ internal sealed class Sizing(BenchArguments arguments, TextWriter progress)
         [new(400_000, 32, 100, 100_000), new(200_000, 64, 2_048, 40_000), new(3_000, 32, 65_536, 500)];
 
     public static Table Tabulate(IReadOnlyList<SizingResult> results) => new(
-        "sizing",
         ["keys × (key + value), old versions", "MiB", "store", "memory", "learner's disk", "acceptor's disk", "writes failed"],
         results.SelectMany(one => new string[][]
         {

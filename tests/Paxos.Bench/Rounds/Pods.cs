@@ -28,7 +28,6 @@ internal sealed class Pods(TextWriter progress)
     {
         var results = bySystem.SelectMany(system => system.Value.Select(phase => (System: system.Key, Phase: phase)));
         return new(
-            "pods",
             ["requests", "system", "/s", "p99 ms", "the store's µs", "a member's MiB"],
             results.GroupBy(result => result.Phase.Name).SelectMany(same => same.Select((result, index) => new[]
             {

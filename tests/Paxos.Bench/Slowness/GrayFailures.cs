@@ -34,7 +34,7 @@ internal sealed class GrayFailures(BenchArguments arguments, TextWriter progress
     }
 
     /// <exception cref="NotSupportedException">The machine allows no network namespaces.</exception>
-    public async Task<IReadOnlyList<Figure>> MeasureAsync(IReadOnlyList<string> systems)
+    public async Task<Report> MeasureAsync(IReadOnlyList<string> systems)
     {
         if (await Networks.ObstacleAsync() is { } obstacle)
         {
@@ -49,20 +49,7 @@ internal sealed class GrayFailures(BenchArguments arguments, TextWriter progress
         var sicknesses = Enumerable.Range(0, arguments.Rounds).SelectMany(_ => systems.SelectMany(ListSicknesses));
         var options = new ParallelOptions { MaxDegreeOfParallelism = arguments.Slowness.Parallel };
         await Parallel.ForEachAsync(cuts.Concat(sicknesses), options, (trial, _) => RunAsync(trial));
-        return
-        [
-            .. from sample in samples
-               orderby sample.Case, sample.System
-               group sample.Seconds by (sample.Case, sample.System, sample.Goal) into cell
-               select Summarize($"{cell.Key.Case}, {cell.Key.System}", [.. cell.Order()], cell.Key.System == "etcd" ? null : cell.Key.Goal),
-        ];
-    }
-
-    private static Figure Summarize(string name, double[] sorted, double? goal)
-    {
-        var never = sorted.Count(seconds => seconds >= Patience.TotalSeconds);
-        var details = Table.Text($"worst of {sorted.Length}; median {sorted[sorted.Length / 2]:0.0} s");
-        return new(name, sorted[^1], "s", AtMost: goal, Details: never == 0 ? details : Table.Text($"{details}; {never} not by then"));
+        return Comparison.Of("the worst trial", systems.ToDictionary(system => system, Summarize));
     }
 
     // The seconds until a condition holds, and at most the patience.
@@ -83,6 +70,15 @@ internal sealed class GrayFailures(BenchArguments arguments, TextWriter progress
             return false;
         }
     }
+
+    private IReadOnlyList<Figure> Summarize(string system) =>
+    [
+        .. from sample in samples
+           where sample.System == system
+           orderby sample.Case
+           group sample.Seconds by (sample.Case, sample.Goal) into trials
+           select new Figure(trials.Key.Case, Math.Round(trials.Max(), 1), "s", AtMost: trials.Key.Goal),
+    ];
 
     private IEnumerable<Trial> ListSicknesses(string system)
     {

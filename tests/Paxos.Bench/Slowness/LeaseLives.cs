@@ -18,7 +18,7 @@ internal sealed class LeaseLives(string program, SlownessOptions options, int ro
         var cells = await options.MeasureEachAsync(cases, one => MeasureAsync(one.setup, one.fault));
         var lives = cells.SelectMany(cell => cell.Lives).ToArray();
         string[] titles = ["cluster", "fault", "shortest life, s", "longest life, s", "late by, s", "without commits, s", "result"];
-        return new(cells, new Table("leases", titles, cells.Select(Row), "Late by, and without commits: of the lease nearest its bound."))
+        return new(cells, new Table(titles, cells.Select(Row), "Late by, and without commits: of the lease nearest its bound."))
         {
             Figures =
             [

@@ -28,7 +28,6 @@ internal sealed class SlowClusters(string program, SlownessOptions options, int 
         failure.Split('\n').FirstOrDefault(line => line.StartsWith("Not within", StringComparison.Ordinal)) ?? failure.Split('\n')[0];
 
     private static Table Tabulate(Cell[] cells, string[] steps, string[] failures) => new(
-        "slow",
         ["system", "TLS", "round trip, ms", "sync, ms", .. steps],
         cells.Select(cell => (string[])
         [

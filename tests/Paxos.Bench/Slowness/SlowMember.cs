@@ -38,7 +38,7 @@ internal sealed class SlowMember(string program, SlownessOptions options, int ro
             }
         }
 
-        return new(figures, ResultTables.Of("slow-member", figures));
+        return new(figures, ResultTables.Of(figures));
     }
 
     // Syncs are slowed at a start, and a proposer that has given way remembers it until then. So the member restarts for every turn.

@@ -17,28 +17,21 @@ internal sealed class Stalls(BenchArguments arguments, TextWriter progress)
     private const int MeasuredPuts = 4_000;
     private const string CpuUnit = "ms of CPU";
 
-    public async Task<IReadOnlyList<Figure>> MeasureAsync(IReadOnlyList<string> systems)
+    public async Task<Report> MeasureAsync(IReadOnlyList<string> systems)
     {
-        var figures = new List<Figure>();
-        foreach (var percent in arguments.Percents)
+        var bySystem = systems.ToDictionary(name => name, IReadOnlyList<Figure> (_) => []);
+        foreach (var (percent, name) in arguments.Percents.SelectMany(percent => systems.Select(name => (percent, name))))
         {
-            var own = await MeasureAsync("combined", percent);
-            foreach (var name in systems.Where(name => name != "combined"))
-            {
-                own = [.. own.Zip(await MeasureAsync(name, percent), (ours, theirs) => Beside(ours, name, theirs.Value))];
-            }
-
-            figures.AddRange(own);
+            bySystem[name] = [.. bySystem[name], .. await MeasureAsync(name, percent)];
         }
 
-        return figures;
-    }
+        if (bySystem.TryGetValue("combined", out var ours) && bySystem.TryGetValue("etcd", out var theirs))
+        {
+            bySystem["combined"] = [.. ours.Zip(theirs, (own, other) => own.Unit == CpuUnit ? own with { AtMost = other.Value } : own)];
+        }
 
-    private static Figure Beside(Figure own, string system, double value) => own with
-    {
-        AtMost = own.Unit == CpuUnit && system == "etcd" ? value : own.AtMost,
-        Details = Table.Text($"{own.Details}; {system}: {value:#,0.##}").TrimStart(';', ' '),
-    };
+        return Comparison.Of("one member", bySystem);
+    }
 
     private static WatchCreateRequest Watch(int number, bool isPrefix, long start = 0) =>
         new() { Key = Key($"w/{number:D7}/"), RangeEnd = Key(isPrefix ? $"w/{number:D7}0" : ""), StartRevision = start };

@@ -41,11 +41,12 @@ internal sealed class EtcdCluster : IMemberSystem
     /// <inheritdoc/>
     public IReadOnlyList<IMember> Members { get; }
 
-    public static async Task<string?> ReadVersionAsync(string? program)
+    /// <summary>Such as <c>etcd 3.4.23</c>.</summary>
+    public static async Task<string> ReadNameAsync(string? program)
     {
         var start = new ProcessStartInfo(program ?? EtcdPrograms.Server, "--version") { RedirectStandardOutput = true };
         using var process = Process.Start(start)!;
-        return await process.StandardOutput.ReadLineAsync();
+        return $"etcd {(await process.StandardOutput.ReadLineAsync())?.Split(' ')[^1]}";
     }
 
     /// <summary>Starts them, and returns when each answers.</summary>
