@@ -15,12 +15,13 @@ Without a tier it runs text and quick, which need only the .NET SDK. It stops af
   kubernetes        the operator, the chart and the plugin on a real control plane and real kubelets
   swarm             the stack on a real Docker engine
   packages          every package, installed and used
+  aging             one cluster through every release, and then under faults: five minutes, or two hours with --long
   --strict          builds with the analyzers, and fails on any warning, as the gate does; so does PAXOS_STRICT=1
   --long            adds the long tests, fresh seeds and the limits on durations, and goes on after a failure; PAXOS_SEED=N repeats a run
   --all             every tier with --long
   --continue        skips the suites that have passed with the same sources and options, and keeps the seeds of the last long run
   --install         installs the programs that are missing, as root on Debian or Ubuntu; so does CI=true'
-readonly AREAS=(node etcd kubernetes swarm packages)
+readonly AREAS=(node etcd kubernetes swarm packages aging)
 readonly RESULTS=artifacts/test-results
 
 tiers=()

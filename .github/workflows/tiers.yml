@@ -30,7 +30,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        tier: [quick, slow, node, etcd, kubernetes, swarm, packages]
+        tier: [quick, slow, node, etcd, kubernetes, swarm, packages, aging]
     steps:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1  # v7.0.1
         with:

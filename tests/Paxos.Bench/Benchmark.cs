@@ -2,6 +2,7 @@ using System.Text.Json;
 using System.Text.Json.Serialization;
 using Paxos.Bench.Output;
 using Paxos.Processes;
+using Paxos.Processes.Plotting;
 
 namespace Paxos.Bench;
 

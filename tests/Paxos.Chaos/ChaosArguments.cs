@@ -23,11 +23,16 @@ internal sealed record ChaosArguments(TimeSpan Duration, ulong Seed, bool Keep)
                --keep           leaves logs and the history behind even when all went well
                dotnet run -c Release --project tests/Paxos.Chaos -- --planted-bugs
                                 runs the workload on a copy of the node with bugs, each of which its judge must catch
+               dotnet run -c Release --project tests/Paxos.Chaos -- --aging [--duration 2h] [--seed N]
+                                upgrades one cluster through every release, and ages it for that long (at most 720h); needs root
         Root may make network namespaces, disks and cgroups, and does; anyone else gets the faults that signals can make.
         Exit code: 0 when every check passes, 1 when not, 2 when the arguments are wrong.
         """;
 
     private static readonly TimeSpan Longest = TimeSpan.FromHours(24);
+
+    // An aging run checks its history in parts, so it can be much longer.
+    private static readonly TimeSpan LongestAging = TimeSpan.FromDays(30);
 
     public IReadOnlyList<Topology> Topologies { get; init; } = Enum.GetValues<Topology>();
 
@@ -43,6 +48,9 @@ internal sealed record ChaosArguments(TimeSpan Duration, ulong Seed, bool Keep)
     /// <summary>Whether it tries the planted bugs, and no faults.</summary>
     public bool PlantsBugs { get; init; }
 
+    /// <summary>Whether it ages one cluster, in place of random faults.</summary>
+    public bool IsAging { get; init; }
+
     public bool TriesAllClaims { get; init; }
 
     /// <summary>How many lasting faults follow the random ones, to check the claims about health.</summary>
@@ -52,13 +60,16 @@ internal sealed record ChaosArguments(TimeSpan Duration, ulong Seed, bool Keep)
     /// <exception cref="FormatException">It is wrong.</exception>
     public static ChaosArguments Parse(IReadOnlyList<string> words)
     {
-        var arguments = new ChaosArguments(TimeSpan.FromMinutes(2), 1, Keep: false);
+        var isAging = words.Contains("--aging");
+        var arguments = new ChaosArguments(isAging ? TimeSpan.FromHours(2) : TimeSpan.FromMinutes(2), 1, Keep: false);
         for (var index = 0; index < words.Count; index++)
         {
             arguments = words[index] switch
             {
-                "--duration" => arguments with { Duration = ParseDuration(Following(words, ++index)) },
+                "--duration" => arguments with { Duration = ParseDuration(Following(words, ++index), isAging ? LongestAging : Longest) },
                 "--seed" => arguments with { Seed = ParseSeed(Following(words, ++index)) },
+                "--aging" => arguments with { IsAging = true },
+                var other when isAging => throw new FormatException($"--aging takes only --duration and --seed. '{other}' is neither."),
                 "--topology" => arguments with { Topologies = [ParseTopology(Following(words, ++index))] },
                 "--signals-only" => arguments with { IsSignalsOnly = true },
                 "--planted-bugs" when words.Count == 1 => arguments with { PlantsBugs = true },
@@ -94,7 +105,7 @@ internal sealed record ChaosArguments(TimeSpan Duration, ulong Seed, bool Keep)
             ? seed
             : throw new FormatException($"--seed must be followed by a whole number of at least 0. It is '{word}'.");
 
-    private static TimeSpan ParseDuration(string word)
+    private static TimeSpan ParseDuration(string word, TimeSpan longest)
     {
         var unit = word.Length > 1 ? word[^1] switch
         {
@@ -105,9 +116,10 @@ internal sealed record ChaosArguments(TimeSpan Duration, ulong Seed, bool Keep)
         } : TimeSpan.Zero;
         var digits = word.AsSpan(0, Math.Max(0, word.Length - 1));
         var isNumber = int.TryParse(digits, NumberStyles.None, CultureInfo.InvariantCulture, out var number);
-        return isNumber && unit > TimeSpan.Zero && number >= 1 && number * unit <= Longest
+        return isNumber && unit > TimeSpan.Zero && number >= 1 && number <= longest / unit
             ? number * unit
-            : throw new FormatException($"--duration must be followed by a number and s, m or h, at most 24h. It is '{word}'.");
+            : throw new FormatException(
+                $"--duration must be followed by a number and s, m or h, at most {longest.TotalHours}h. It is '{word}'.");
     }
 }
 

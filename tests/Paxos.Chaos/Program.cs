@@ -1,5 +1,6 @@
 using System.Runtime.InteropServices;
 using Paxos.Chaos;
+using Paxos.Chaos.Aging;
 using Paxos.Chaos.Planted;
 using Paxos.Processes.Isolation;
 
@@ -27,6 +28,9 @@ using var interrupt = PosixSignalRegistration.Create(PosixSignal.SIGINT, Stop);
 using var terminate = PosixSignalRegistration.Create(PosixSignal.SIGTERM, Stop);
 using var hangUp = PosixSignalRegistration.Create(PosixSignal.SIGHUP, Stop);
 var progress = new Progress(Console.Out);
-return await (arguments.PlantsBugs
-    ? PlantedBugs.RunAsync(progress, stopping.Token)
-    : ChaosRun.RunAsync(arguments, progress, stopping.Token));
+return await (arguments switch
+{
+    { PlantsBugs: true } => PlantedBugs.RunAsync(progress, stopping.Token),
+    { IsAging: true } => new AgingRun(arguments, progress).RunAsync(stopping.Token),
+    _ => ChaosRun.RunAsync(arguments, progress, stopping.Token),
+});

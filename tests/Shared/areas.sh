@@ -116,6 +116,13 @@ test_packages() {
   fi
 }
 
+test_aging() {
+  local duration=5m SUITE_SECONDS_MAX=10800
+  ! is_long || duration=2h
+  start_chaos aging --aging --duration "$duration"
+  finish_all
+}
+
 # Real nodes wait for half of the time, so two suites run at once. A long run has limits on durations, which need the whole machine.
 test_areas() {
   local at_once=2
@@ -130,4 +137,5 @@ test_areas() {
   ! goes_on || test_etcd_and_control_plane
   ! { has_tier kubernetes && goes_on; } || test_end_to_end
   ! { has_tier packages && goes_on; } || test_packages
+  ! { has_tier aging && goes_on; } || test_aging
 }

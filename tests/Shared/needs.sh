@@ -39,6 +39,9 @@ needs_of() {
         'jq jq' 'curl curl' 'openssl openssl' 'readelf binutils' 'mkfs.ext4 e2fsprogs' \
         {kube-apiserver,kube-controller-manager,kubelet,kube-proxy,kubectl,helm,coredns}' artifacts'
       ;;
+    aging)
+      printf '%s\n' "$linker" 'setsid util-linux'
+      ;;
     swarm)
       printf '%s\n' "$linker" "${engine[@]}"
       [[ ${PAXOS_LONG_TESTS:-} != 1 ]] || printf '%s\n' 'openssl openssl' 'weed artifacts'
@@ -97,7 +100,7 @@ check_needs() {
   for tier in "$@"; do
     [[ $tier == text || $tier == quick ]] || areas+=("$tier")
   done
-  if [[ $(id -u) -ne 0 && " ${areas[*]} " =~ \ (core|node|kubernetes|swarm|packages)\  ]]; then
+  if [[ $(id -u) -ne 0 && " ${areas[*]} " =~ \ (core|node|kubernetes|swarm|packages|aging)\  ]]; then
     fail_suite "the tier ${BASH_REMATCH[1]} makes network namespaces and control groups; run it as root"
     status=1
   fi

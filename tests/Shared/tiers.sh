@@ -65,8 +65,9 @@ projects_to_build() {
   ! has_tier kubernetes || names+=(Operator.Tests Operator.Runtime.Tests Operator.EndToEnd.Tests)
   ! has_tier swarm packages || names+=(Bench)
   ! has_tier packages || names+=(ControlPlane)
+  ! has_tier aging || names+=(Chaos)
   printf '{"solution": {"path": "../%s", "projects": [%s]}}\n' "$SOLUTION" \
-    "$(printf '%s\n' "${names[@]}" | sed 's|.*|"tests/Paxos.&/Paxos.&.csproj"|' | paste -sd ,)" > "$filter"
+    "$(printf '%s\n' "${names[@]}" | sed 's|.*|"tests/Paxos.&/Paxos.&.csproj"|' | sort -u | paste -sd ,)" > "$filter"
   echo "$filter"
 }
 

@@ -1,3 +1,5 @@
+using Paxos.Processes.Plotting;
+
 namespace Paxos.Bench.Output;
 
 /// <summary>

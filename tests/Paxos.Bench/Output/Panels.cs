@@ -1,5 +1,6 @@
 using Paxos.Bench.Growing;
 using Paxos.Bench.Rounds;
+using Paxos.Processes.Plotting;
 
 namespace Paxos.Bench.Output;
 

@@ -1,4 +1,5 @@
 using Paxos.Bench.Goals;
+using Paxos.Processes.Plotting;
 
 namespace Paxos.Bench.Output;
 

@@ -1,5 +1,6 @@
 using Paxos.Bench.Goals;
 using Paxos.Bench.Growing;
+using Paxos.Processes.Plotting;
 using static Paxos.Bench.Output.Table;
 
 namespace Paxos.Bench.Output;

@@ -3,7 +3,6 @@ using Grpc.Core;
 using Paxos.Cli.Local;
 using Paxos.Node.Protos.Etcd;
 using Paxos.Node.Tests.Disk;
-using Paxos.Node.Tests.Released;
 using Paxos.Processes;
 using Xunit.Abstractions;
 
@@ -45,7 +44,7 @@ public sealed class FullLearnerDiskTests(ITestOutputHelper output) : IDisposable
     [RootFact(IsLong = true)]
     public async Task A_disk_that_version_0_5_0_has_filled_to_its_last_byte_is_freed_after_an_upgrade()
     {
-        await using var cluster = Start(ClusterShape.PlaceCombined(1), await ReleasedVersion.BuildNodeAsync("0.5.0"));
+        await using var cluster = Start(ClusterShape.PlaceCombined(1), await Releases.BuildNodeAsync("0.5.0"));
         var node = cluster.Nodes[0];
 
         // On a slow machine 0.5.0 takes snapshots while it copies values, and frees space with each. So it gets more to copy than its logs

@@ -1,5 +1,6 @@
 using Paxos.Node.Tests.Cli;
 using Paxos.Node.Tests.Processes;
+using Paxos.Processes;
 
 namespace Paxos.Node.Tests.Released;
 
@@ -9,7 +10,7 @@ namespace Paxos.Node.Tests.Released;
 public sealed class ReleasedStandbyTests : IAsyncLifetime
 {
     private static readonly Version FirstWithStates = new(0, 7, 0);
-    private static readonly Lazy<Task> Recording = new(() => StandbyRecording.WriteAllAsync(ReleasedVersion.Last));
+    private static readonly Lazy<Task> Recording = new(() => StandbyRecording.WriteAllAsync(Releases.Last));
 
     public static IEnumerable<object[]> Recordings =>
         from version in ReleasedVersion.All.Where<string>(it => Version.Parse(it) >= FirstWithStates)
@@ -20,7 +21,7 @@ public sealed class ReleasedStandbyTests : IAsyncLifetime
 
     private SampleSite Standby { get; } = new();
 
-    public Task InitializeAsync() => ReleasedVersion.IsBeingReleased(ReleasedVersion.Last) ? Recording.Value : Task.CompletedTask;
+    public Task InitializeAsync() => ReleasedVersion.IsBeingReleased(Releases.Last) ? Recording.Value : Task.CompletedTask;
 
     public async Task DisposeAsync()
     {

@@ -8,7 +8,6 @@ namespace Paxos.Node.Tests.Released;
 /// </summary>
 internal static class ReleasedVersion
 {
-    private static readonly string Folder = Path.Combine(Repository.Root, "tests", "Paxos.Node.Tests", "Released");
     private static readonly string? BeingReleased = Environment.GetEnvironmentVariable("PAXOS_RELEASE");
 
     /// <summary>All of them.</summary>
@@ -18,23 +17,16 @@ internal static class ReleasedVersion
         {
             if (BeingReleased is not null)
             {
-                Directory.CreateDirectory(Path.Combine(Folder, BeingReleased));
+                Directory.CreateDirectory(Path.Combine(Releases.Folder, BeingReleased));
             }
 
-            return [.. Directory.GetDirectories(Folder).Select(folder => Path.GetFileName(folder)).Order(StringComparer.Ordinal)];
+            return [.. Releases.Versions];
         }
     }
-
-    /// <summary>The newest of them.</summary>
-    public static string Last => Directory.GetDirectories(Folder).Select(folder => Path.GetFileName(folder)).MaxBy(Version.Parse)!;
-
-    /// <summary>The path of its <c>paxos-node</c>, built from the commit in <c>commit.txt</c>.</summary>
-    public static async Task<string> BuildNodeAsync(string version) =>
-        (await Command.RunAsync(Repository.Root, "bash", "tests/Shared/released-node.sh", version)).Trim();
 
     /// <summary>Whether its files are to be written before they are read.</summary>
     public static bool IsBeingReleased(string version) => version == BeingReleased;
 
     /// <summary>A file of a version.</summary>
-    public static string PathOf(string version, string file) => Path.Combine(Folder, version, file);
+    public static string PathOf(string version, string file) => Path.Combine(Releases.Folder, version, file);
 }

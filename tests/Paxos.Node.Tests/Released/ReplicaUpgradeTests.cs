@@ -92,7 +92,7 @@ public sealed class ReplicaUpgradeTests(ITestOutputHelper output) : IDisposable
             "journalSegmentMebibytes: 4", "bcryptCost: 4", $"replicaPasswordFile: {folder.Sub("password")}",
             $"archive: {Directory.CreateDirectory(folder.Sub(name)).FullName}", "archiveInterval: 1s",
         ];
-        var released = await ReleasedVersion.BuildNodeAsync(ReleasedVersion.Last);
+        var released = await Releases.BuildNodeAsync(Releases.Last);
         var cluster = CombinedCluster.Place(3, RuntimeVariables.ManyWorkers, [.. common, .. settings]);
         cluster.Nodes.ToList().ForEach(node => node.Program = released);
         cluster.StartMissing();

@@ -20,7 +20,7 @@ public sealed class RollingUpgradeTests(ITestOutputHelper output)
     public async Task An_upgrade_from_the_last_release_fails_no_call_and_can_be_undone()
     {
         const int Count = 50;
-        var last = await ReleasedVersion.BuildNodeAsync(ReleasedVersion.Last);
+        var last = await Releases.BuildNodeAsync(Releases.Last);
         using var archive = new ScratchFolder();
         string[] settings = ["journalSegmentMebibytes: 4", "valueCacheMebibytes: 0", $"archive: {archive.Path}", "archiveInterval: 1s"];
         await using var cluster = new ProcessCluster(last, new ClusterShape(), settings);
@@ -64,7 +64,7 @@ public sealed class RollingUpgradeTests(ITestOutputHelper output)
     [Trait("Rule", "U3")]
     public async Task The_last_release_stops_at_the_folders_of_a_new_cluster_and_leaves_them_whole()
     {
-        var last = await ReleasedVersion.BuildNodeAsync(ReleasedVersion.Last);
+        var last = await Releases.BuildNodeAsync(Releases.Last);
         await using var cluster = new ProcessCluster(NodeUnderTest.Path, new ClusterShape(), "journalSegmentMebibytes: 4");
         cluster.StartMissing();
         await cluster.UntilReadyAsync();
@@ -100,7 +100,7 @@ public sealed class RollingUpgradeTests(ITestOutputHelper output)
     public async Task A_large_store_is_converted_after_an_upgrade_and_a_kill_meanwhile_loses_nothing()
     {
         const int Count = 6_000;
-        await using var cluster = new ProcessCluster(await ReleasedVersion.BuildNodeAsync(LastWithoutValueFiles), new ClusterShape());
+        await using var cluster = new ProcessCluster(await Releases.BuildNodeAsync(LastWithoutValueFiles), new ClusterShape());
         cluster.StartMissing();
         await cluster.UntilReadyAsync();
         await LargeValues.WriteAsync(cluster.Clients[0], Count, round: 1);
@@ -131,7 +131,7 @@ public sealed class RollingUpgradeTests(ITestOutputHelper output)
     [LongFact]
     public async Task A_cluster_of_an_older_version_moves_to_tls_without_a_failed_request()
     {
-        var older = await ReleasedVersion.BuildNodeAsync(ReleasedVersion.Last);
+        var older = await Releases.BuildNodeAsync(Releases.Last);
         await using var cluster = new ProcessCluster(older, new ClusterShape(), hasTls: true, "journalSegmentMebibytes: 4");
         cluster.Nodes.ToList().ForEach(node => cluster.Configure(node, certificates: null));
         cluster.StartMissing();

@@ -1,6 +1,6 @@
 using System.Globalization;
 
-namespace Paxos.Bench.Output;
+namespace Paxos.Processes.Plotting;
 
 /// <summary>Where values stand on one side of a panel.</summary>
 /// <param name="Marks">Places with what is written there.</param>

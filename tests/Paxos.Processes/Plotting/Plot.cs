@@ -1,7 +1,7 @@
 using System.Globalization;
 using System.Text;
 
-namespace Paxos.Bench.Output;
+namespace Paxos.Processes.Plotting;
 
 /// <summary>A picture (SVG) of panels, two or three in a row. Scales double from mark to mark, so that equal ratios look equal.</summary>
 internal sealed class Plot(IReadOnlyList<Panel> panels)

@@ -1,4 +1,4 @@
-namespace Paxos.Bench.Output;
+namespace Paxos.Processes.Plotting;
 
 /// <summary>One diagram of a picture.</summary>
 /// <param name="Title">What it shows.</param>
