@@ -15,6 +15,8 @@ internal sealed record Curve(string Title, double Noise, TimeSpan Settling, Func
 
     private static readonly TimeSpan UsualSettling = TimeSpan.FromMinutes(10);
 
+    public Func<IEnumerable<double>, double> Summary { get; private init; } = Trend.Median;
+
     public List<double> Samples { get; } = [];
 
     public static IReadOnlyList<Curve> AllOf(Incidents incidents, string archive)
@@ -26,7 +28,7 @@ internal sealed record Curve(string Title, double Noise, TimeSpan Settling, Func
             new("descriptors", Noise: 4, UsualSettling, () => Directory.GetFileSystemEntries($"/proc/{node.ProcessId}/fd").Length),
             new("threads", Noise: 2, UsualSettling, () => ReadStatus(node, "Threads")),
             new("data files", Noise: 3, UsualSettling, () => FileSizes(node.DataFolder).Length),
-            new("data folder, MiB", Noise: 8, UsualSettling, () => FileSizes(node.DataFolder).Sum() / Mebibyte),
+            new("data folder, MiB", Noise: 8, UsualSettling, () => FileSizes(node.DataFolder).Sum() / Mebibyte) { Summary = Trend.Peak },
             new("archive objects", Noise: 0, ArchiveKeep, () => FileSizes(archive).Length),
             new("archive, MiB", Noise: 0, ArchiveKeep, () => FileSizes(archive).Sum() / Mebibyte),
             new("start after a kill, s", Noise: 0.3, UsualSettling, () => incidents.LastStart.TotalSeconds),

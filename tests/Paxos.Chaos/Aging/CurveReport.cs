@@ -12,7 +12,7 @@ internal sealed class CurveReport(IReadOnlyList<Curve> curves, TimeSpan duration
 
     private string[] Minutes => [.. Enumerable.Range(1, Parts).Select(part => Text((duration * part / Parts).TotalMinutes))];
 
-    /// <summary>Writes all samples, and a picture of their medians.</summary>
+    /// <summary>Writes all samples, and a picture of the curves.</summary>
     public void Save(string folder)
     {
         var rows = Enumerable.Range(0, curves[0].Samples.Count).Select(round => curves.Select(curve => Text(curve.Samples[round])));
@@ -29,15 +29,15 @@ internal sealed class CurveReport(IReadOnlyList<Curve> curves, TimeSpan duration
             return;
         }
 
-        progress.Result($"| median until minute | {string.Join(" | ", Minutes)} |");
+        progress.Result($"| until minute | {string.Join(" | ", Minutes)} |");
         foreach (var curve in curves)
         {
-            progress.Result($"| {curve.Title} | {string.Join(" | ", Trend.Medians(curve.Samples, Parts).Select(Text))} |");
+            progress.Result($"| {curve.Title} | {string.Join(" | ", Summarize(curve).Select(Text))} |");
         }
 
         foreach (var curve in curves)
         {
-            if (duration < 2 * curve.Settling || Trend.Of(curve.Samples) is not { } trend)
+            if (duration < 2 * curve.Settling || Trend.Of(curve.Samples, curve.Summary) is not { } trend)
             {
                 progress.Result($"Not judged in less than {2 * curve.Settling.TotalMinutes} minutes: {curve.Title}");
                 continue;
@@ -48,10 +48,12 @@ internal sealed class CurveReport(IReadOnlyList<Curve> curves, TimeSpan duration
         }
     }
 
+    private static IReadOnlyList<double> Summarize(Curve curve) => Trend.Summarize(curve.Samples, Parts, curve.Summary);
+
     private static string Text(double value) => value.ToString("0.##", CultureInfo.InvariantCulture);
 
     private Panel ToPanel(Curve curve) => new(
         $"{curve.Title}, by minutes",
-        [("median", [.. Trend.Medians(curve.Samples, Parts).Select((median, part) => ((double)part, median))])],
+        [("measured", [.. Summarize(curve).Select((value, part) => ((double)part, value))])],
         Minutes);
 }

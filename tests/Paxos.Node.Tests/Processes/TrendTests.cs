@@ -17,7 +17,19 @@ public sealed class TrendTests
     public void What_fills_and_is_emptied_again_is_level() => Assert.True(Of(round => 20 + (round % 7)).IsLevel(noise: 0));
 
     [Fact]
-    public void Three_samples_have_no_trend() => Assert.Null(Trend.Of([1, 2, 3]));
+    public void A_long_cycle_is_level_only_by_its_peaks()
+    {
+        Assert.False(Of(round => round % 70).IsLevel(noise: 0));
+        Assert.True(Of(round => round % 70, Trend.Peak).IsLevel(noise: 0));
+    }
 
-    private static Trend Of(Func<int, double> sample) => Trend.Of([.. Enumerable.Range(0, 400).Select(sample)])!;
+    [Fact]
+    public void A_leak_below_a_cycle_raises_its_peaks() =>
+        Assert.False(Of(round => (round % 70) + (round / 4.0), Trend.Peak).IsLevel(noise: 1));
+
+    [Fact]
+    public void Three_samples_have_no_trend() => Assert.Null(Trend.Of([1, 2, 3], Trend.Median));
+
+    private static Trend Of(Func<int, double> sample, Func<IEnumerable<double>, double>? summary = null) =>
+        Trend.Of([.. Enumerable.Range(0, 400).Select(sample)], summary ?? Trend.Median)!;
 }
