@@ -12,7 +12,7 @@ internal sealed class AgingRun(ChaosArguments arguments, Progress progress)
     // In each round, so that the log passes the size for a new base backup every few minutes.
     private const int LargeMebibytes = 8;
 
-    private static readonly TimeSpan RoundTime = TimeSpan.FromSeconds(10);
+    private const int WritesAfterIncident = 500;
 
     private readonly Report report = new(progress);
     private readonly StandingKeys keys = new();
@@ -51,12 +51,14 @@ internal sealed class AgingRun(ChaosArguments arguments, Progress progress)
         var clock = Stopwatch.StartNew();
         for (var round = 0; clock.Elapsed < arguments.Duration; round++)
         {
+            cancellationToken.ThrowIfCancellationRequested();
             var (name, happen) = incidents.All[round % incidents.All.Count];
             using var route = cluster.Connect();
             var summary = await Round.RunAsync($"round{round}", route, random.NextBits(), async load =>
             {
                 load.Requests.WriteLarge(LargeMebibytes);
-                await Task.WhenAll(happen(), Task.Delay(RoundTime, cancellationToken));
+                await happen();
+                await load.UntilAcknowledgedAsync(WritesAfterIncident, load.Now);
 
                 // No incident starts a node that has ended by itself, so this also notices such an end.
                 await cluster.Processes.UntilReadyAsync();
