@@ -52,7 +52,13 @@ internal sealed class AgingRun(ChaosArguments arguments, Progress progress)
         for (var round = 0; clock.Elapsed < arguments.Duration; round++)
         {
             cancellationToken.ThrowIfCancellationRequested();
-            var (name, happen) = incidents.All[round % incidents.All.Count];
+            var turn = round % incidents.All.Count;
+            if (turn == 0)
+            {
+                await incidents.TimeStartAsync();
+            }
+
+            var (name, happen) = incidents.All[turn];
             using var route = cluster.Connect();
             var summary = await Round.RunAsync($"round{round}", route, random.NextBits(), async load =>
             {
