@@ -11,7 +11,7 @@ namespace Paxos.Backup.Writing;
 /// the base backups and log of one timeline of a cluster.
 /// </summary>
 /// <remarks>
-/// Only the learner that uploads to the backup archive deletes, and only while the newest state can be restored. Once an hour it finds the
+/// Only the learner that uploads to the backup archive deletes, and only while the newest state can be restored. Each pass finds the
 /// oldest base backup that the retention period needs, and deletes everything before it, then abandoned uploads, then expired former
 /// timelines. A base backup consists of data objects (parts) and a manifest that completes it.
 /// </remarks>
@@ -23,7 +23,7 @@ public sealed class Retention(Archiver archiver, Func<Archive> open, ArchiveOpti
     // Some expired records of wall-clock jumps (ListSteps) are kept, because a clock may have gone wrong before the oldest backup.
     private const int ExpiredClockJumpsKept = 100;
 
-    private static readonly TimeSpan PassInterval = TimeSpan.FromHours(1);
+    private static readonly TimeSpan PassIntervalMax = TimeSpan.FromHours(1);
 
     // After this time, an incomplete base backup of a former uploader counts as abandoned.
     private static readonly TimeSpan UploadTimeMax = TimeSpan.FromDays(1);
@@ -32,6 +32,9 @@ public sealed class Retention(Archiver archiver, Func<Archive> open, ArchiveOpti
 
     private IEnumerator<string>? deletionPass;
     private long? passStartedAt;
+
+    // Expired objects stay until the next pass, so with hourly passes the shortest retention would take twice its space.
+    private TimeSpan PassInterval => new[] { options.Keep / 10, PassIntervalMax }.Min();
 
     /// <returns>Whether it has deleted an object.</returns>
     /// <exception cref="BackupException">A request to the archive failed. The next pass starts over.</exception>

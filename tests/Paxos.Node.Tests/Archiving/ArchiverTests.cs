@@ -184,6 +184,26 @@ public sealed class ArchiverTests : IDisposable
         AssertIntact();
     }
 
+    [Theory]
+    [InlineData(1)]
+    [InlineData(3)]
+    [InlineData(24)]
+    public void The_archive_holds_little_more_than_its_retention(int hours)
+    {
+        const int BackupsPerRetention = 20;
+        var keep = TimeSpan.FromHours(hours);
+        learner.Options = learner.Options with { Keep = keep, BaseInterval = keep / BackupsPerRetention };
+        using var archiver = learner.NewArchiver(() => objects.Open());
+
+        for (var backup = 0; backup < 3 * BackupsPerRetention; backup++)
+        {
+            learner.Wait(learner.Options.BaseInterval);
+            learner.Write(2, archiver);
+            var oldest = Assert.Single(RestorePlan.ListChains(objects.Open(), learner.ClusterId)).From;
+            Assert.InRange(learner.Clock.GetUtcNow() - oldest, TimeSpan.Zero, 1.25 * keep);
+        }
+    }
+
     [Fact]
     [Trait("Rule", "H2")]
     public void Another_log_of_the_same_cluster_begins_a_timeline_and_the_first_can_still_be_named()

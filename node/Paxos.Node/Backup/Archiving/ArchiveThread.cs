@@ -172,7 +172,7 @@ internal sealed partial class ArchiveThread(
             }
             catch (BackupException failure)
             {
-                Warn($"Expired objects could not be deleted from the archive; retrying in an hour. {failure.Message}");
+                Warn($"Expired objects could not be deleted from the archive; retrying within an hour. {failure.Message}");
             }
             catch (OperationCanceledException)
             {
