@@ -139,7 +139,7 @@ public sealed class SnapshotTests : IDisposable
         await using var server = await PaxosServer.StartAsync();
         await using var fresh = await MoveOutAsync(server);
         await SucceedAsync(source, "snapshot", "save", Saved);
-        await SucceedAsync(server, "snapshot", "restore", Saved);
+        await SucceedAsync(server, "snapshot", "restore", Saved, "--bump-revision", "1000000000", "--mark-compacted");
 
         await using var bumped = await MoveOutAsync(server);
 

@@ -42,13 +42,8 @@ public sealed class EndedWatchTests
         await east.StartAsync();
         await east.RunAsync("put colour/1 green");
         await west.ReplicateAsync(east);
-        await east.KillAsync();
-        await west.RunAsync("replica promote --force --failover --yes");
-        await west.KillAsync();
-        east.SetSource(west);
-        await east.StartAsync();
 
-        await AssertWatchesEndAsync(east, "superseded", west.StartAsync);
+        await AssertWatchesEndAsync(east, "superseded", () => west.RunAsync("replica promote --force --failover --yes"));
 
         await WritableTests.AssertFailsAsync(east, "Superseded");
     }
