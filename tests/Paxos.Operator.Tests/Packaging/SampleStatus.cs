@@ -1,5 +1,6 @@
 using System.Text.Json;
 using Paxos.Node.Telemetry;
+using Paxos.Protocol.Store;
 
 namespace Paxos.Operator.Tests.Packaging;
 
@@ -11,8 +12,8 @@ internal static class SampleStatus
         var path = Path.Combine(Repository.Root, "tests", "Paxos.Node.Tests", "Telemetry", "status-everything.json");
         var status = JsonSerializer.Deserialize(File.ReadAllText(path), NodeJson.Default.NodeStatus)!;
 
-        // The document names no prefix, and the metrics of quotas need one.
+        // The document names no prefix and no mode, and some metrics need them.
         var quotas = new QuotaStatus { Uses = [new(new("app/"u8.ToArray(), 1 << 20), 1 << 18)] };
-        return status with { Learner = status.Learner! with { Quotas = quotas } };
+        return status with { Mode = ClusterMode.Primary, Learner = status.Learner! with { Quotas = quotas } };
     }
 }
