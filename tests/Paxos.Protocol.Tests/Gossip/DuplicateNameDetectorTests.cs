@@ -30,6 +30,18 @@ public class DuplicateNameDetectorTests
     }
 
     [Fact]
+    public void The_late_messages_of_many_restarts_do_not_add_up()
+    {
+        for (var incarnation = 2UL; incarnation <= 50; incarnation++)
+        {
+            var at = 20_000 * (long)incarnation;
+            Assert.Null(Record(incarnation, at));
+            Assert.Null(detector.Record("a", new NameHolder(incarnation - 1, "address", 20_000), new Instant(at)));
+            Assert.Null(Record(incarnation, at));
+        }
+    }
+
+    [Fact]
     public void Two_that_keep_taking_turns_are_reported_once_a_minute_with_the_elder_first()
     {
         var reports = new List<(long At, NameConflict Conflict)>();

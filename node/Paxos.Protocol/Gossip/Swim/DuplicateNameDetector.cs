@@ -34,7 +34,14 @@ public sealed class DuplicateNameDetector
             holders.RemoveAt(holderIndex);
         }
 
-        holders.Add(new KnownHolder(claimant, now.Plus(-claimant.AgeMilliseconds)));
+        // Each restart may cause a few returns, which must not add up.
+        var startedAt = now.Plus(-claimant.AgeMilliseconds);
+        if (holderIndex < 0 && holders.TrueForAll(other => startedAt.HasReached(other.StartedAt)))
+        {
+            returnCount = 0;
+        }
+
+        holders.Add(new KnownHolder(claimant, startedAt));
         if (holders.Count > 2)
         {
             holders.RemoveAt(0);
