@@ -1,4 +1,5 @@
 using Paxos.Protocol;
+using Paxos.Protocol.Gossip;
 using Paxos.Protocol.Log;
 using Paxos.Protocol.Messages;
 using Paxos.Protocol.Roles;
@@ -72,6 +73,51 @@ public sealed class ValueScenarios : IDisposable
 
         cluster.RunUntil(() => Emptied.NotReadyReason.Length == 0 && Emptied.AppliedTo == Source.AppliedTo, "it has caught up");
         AssertEqualLearners();
+    }
+
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public void A_learner_that_has_not_reached_a_compaction_does_not_call_its_values_lost(bool batchNeedsValue)
+    {
+        cluster.Lose(envelope => envelope.Message is ValuesRequest);
+        EmptyLearner();
+        cluster.Lose(envelope => envelope.Message is ValuesRequest || HelpsToCatchUp(envelope));
+        cluster.Do(new PutOperation(Key(0), new byte[700]) { ReturnsPrevious = true });
+        cluster.Do(new CompactOperation(Source.Store.Revision));
+        cluster.Lose(HelpsToCatchUp);
+        GossipProgress();
+
+        cluster.Run(10_000);
+
+        Assert.Equal((1, false), (Emptied.Store.Values.MissingCount, Emptied.Values.AreMissingLost));
+        cluster.Heal();
+        cluster.RunUntil(() => Emptied.NotReadyReason.Length == 0 && Emptied.AppliedTo == Source.AppliedTo, "it has caught up");
+        AssertEqualLearners();
+
+        bool HelpsToCatchUp(Envelope envelope) =>
+            envelope.To == Emptied.Id && (batchNeedsValue ? envelope.Message is OfferResponse : envelope.Message is not ValuesResponse);
+    }
+
+    [Fact]
+    public void Values_that_the_others_lack_too_count_as_lost_while_writes_go_on()
+    {
+        cluster.Lose(envelope => envelope.Message is ValuesRequest);
+        EmptyLearner();
+
+        for (var number = Keys; number < Keys + 60; number++)
+        {
+            cluster.Do(new PutOperation(Key(number), new byte[1]));
+            GossipProgress();
+            foreach (var request in cluster.Sent.Select(envelope => envelope.Message).OfType<ValuesRequest>().ToList())
+            {
+                cluster.Deliver(Source.Id, Emptied.Id, new ValuesResponse(request.Nonce, []));
+            }
+
+            cluster.Run(100);
+        }
+
+        Assert.True(Emptied.Values.AreMissingLost);
     }
 
     [Fact]
@@ -167,6 +213,10 @@ public sealed class ValueScenarios : IDisposable
             cluster.Do(new PutOperation(Key(number), Enumerable.Repeat((byte)number, 700).ToArray()));
         }
     }
+
+    // A node's status reporter does this, and scenarios have none.
+    private void GossipProgress() =>
+        cluster.World.Find("learner1")!.Membership!.SetHints(MemberHints.None with { Applied = Source.AppliedTo });
 
     private void EmptyLearner()
     {

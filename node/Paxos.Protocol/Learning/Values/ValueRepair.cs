@@ -173,8 +173,10 @@ internal sealed class ValueRepair(BaseNode node, AppliedState state, ValueWriter
     {
         failingSince ??= node.Now;
         var wasUnrecoverable = IsUnrecoverable;
-        IsUnrecoverable = failedPasses >= node.Context.OthersWith(Role.Learner).Count
-            && node.Now.Since(failingSince.Value) >= node.Options.ChunkTimeoutMilliseconds;
+        var others = node.Context.OthersWith(Role.Learner);
+        IsUnrecoverable = failedPasses >= others.Count
+            && node.Now.Since(failingSince.Value) >= node.Options.ChunkTimeoutMilliseconds
+            && (wasUnrecoverable || !others.Any(IsAhead));
         if (IsUnrecoverable && !wasUnrecoverable)
         {
             var missingScan = Values.Scan((_, _, isMissing) => isMissing);
@@ -187,6 +189,9 @@ internal sealed class ValueRepair(BaseNode node, AppliedState state, ValueWriter
             node.Report(new ValuesLost(missingCount, names));
         }
     }
+
+    // Such a learner may lack a value only because it has applied a compaction that this one has not reached.
+    private bool IsAhead(NodeId other) => node.Membership.Find(other.Name)?.Hints.Applied > state.AppliedTo;
 
     private void Complete()
     {
