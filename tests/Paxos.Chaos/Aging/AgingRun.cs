@@ -13,6 +13,7 @@ internal sealed class AgingRun(ChaosArguments arguments, Progress progress)
     private const int LargeMebibytes = 8;
 
     private const int WritesAfterIncident = 500;
+    private const int LogLines = 2_000;
 
     private readonly Report report = new(progress);
     private readonly StandingKeys keys = new();
@@ -42,6 +43,10 @@ internal sealed class AgingRun(ChaosArguments arguments, Progress progress)
         return report.End();
     }
 
+    private static string? FindCriticalEvent(ProcessCluster cluster) => cluster.Nodes
+        .SelectMany(node => node.LogTail(LogLines).Split('\n'))
+        .FirstOrDefault(line => line.Contains(" crit: ", StringComparison.Ordinal));
+
     private async Task AgeAsync(AgedCluster cluster, CancellationToken cancellationToken)
     {
         var incidents = new Incidents(cluster.Processes);
@@ -49,16 +54,11 @@ internal sealed class AgingRun(ChaosArguments arguments, Progress progress)
         var results = new CurveReport(curves, arguments.Duration, progress);
         var random = new Prng(arguments.Seed);
         var clock = Stopwatch.StartNew();
+        string? critical = null;
         for (var round = 0; clock.Elapsed < arguments.Duration; round++)
         {
             cancellationToken.ThrowIfCancellationRequested();
-            var turn = round % incidents.All.Count;
-            if (turn == 0)
-            {
-                await incidents.TimeStartAsync();
-            }
-
-            var (name, happen) = incidents.All[turn];
+            var (name, happen) = incidents.All[round % incidents.All.Count];
             using var route = cluster.Connect();
             var summary = await Round.RunAsync($"round{round}", route, random.NextBits(), async load =>
             {
@@ -71,10 +71,12 @@ internal sealed class AgingRun(ChaosArguments arguments, Progress progress)
             });
             curves.ToList().ForEach(curve => curve.Samples.Add(curve.Measure()));
             results.Save(output);
+            critical ??= FindCriticalEvent(cluster.Processes);
             progress.Say($"Round {round + 1}, {name}: {summary}");
         }
 
         results.Judge(report);
+        report.Check("no node logs a critical event", critical);
         using var last = cluster.Connect();
         report.Check("the keys of every release are unchanged", await keys.FindDifferenceAsync(last));
     }
@@ -98,10 +100,9 @@ internal sealed class AgingRun(ChaosArguments arguments, Progress progress)
 
     private void SaveLogs(ProcessCluster cluster)
     {
-        const int Lines = 2_000;
         foreach (var node in cluster.Nodes)
         {
-            File.WriteAllText(Path.Combine(output, $"{node.Name}.log"), node.LogTail(Lines));
+            File.WriteAllText(Path.Combine(output, $"{node.Name}.log"), node.LogTail(LogLines));
         }
     }
 }

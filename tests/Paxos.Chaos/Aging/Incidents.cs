@@ -11,7 +11,7 @@ internal sealed class Incidents(ProcessCluster cluster)
     /// <summary>Keeps its process and its disk.</summary>
     public ClusterNode Survivor => cluster.Nodes[2];
 
-    /// <summary>How long the latest timed start took.</summary>
+    /// <summary>How long the latest start after a kill took to open the data folder and respond.</summary>
     public TimeSpan LastStart { get; private set; }
 
     /// <summary>They come in turn.</summary>
@@ -31,17 +31,17 @@ internal sealed class Incidents(ProcessCluster cluster)
 
     private ClusterNode Emptied => cluster.Nodes[1];
 
-    /// <summary>Call it without load: a node that misses large writes fetches a snapshot, which takes longer than its start.</summary>
-    public async Task TimeStartAsync() => LastStart = await KillAsync(leader: Survivor);
-
-    private async Task<TimeSpan> KillAsync(ClusterNode leader)
+    private async Task KillAsync(ClusterNode leader)
     {
         await MoveLeaderAsync(leader);
         await Killed.KillAsync();
         var clock = Stopwatch.StartNew();
         Killed.Start();
+
+        // Readiness is not timed, because it comes in steps: the others double their pauses between attempts to connect.
+        await cluster.UntilAsync($"{Killed.Name} has opened its data", async () => await Killed.LookAsync() is not null);
+        LastStart = clock.Elapsed;
         await cluster.UntilReadyAsync(Killed);
-        return clock.Elapsed;
     }
 
     private async Task MoveLeaderAsync(ClusterNode target)
