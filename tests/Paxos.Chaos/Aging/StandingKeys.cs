@@ -22,7 +22,9 @@ internal sealed class StandingKeys
         foreach (var number in Enumerable.Range(0, KeysPerRelease))
         {
             var key = Encoding.UTF8.GetBytes($"standing/{version}/{number}");
-            var value = RandomNumberGenerator.GetBytes(number % 10 == 0 ? LargeBytes : SmallBytes);
+
+            // Arbitrary bytes may end with a star and a digit, which a route takes for a length.
+            var value = Encoding.UTF8.GetBytes(RandomNumberGenerator.GetHexString(number % 10 == 0 ? LargeBytes : SmallBytes));
             var result = (WrittenResult)await Round.CallAsync(route, new PutOperation(key, value));
             written.Add(Describe(key, value, result.Revision));
         }
