@@ -13,9 +13,6 @@ internal sealed record Curve(string Title, double Noise, TimeSpan Settling, Func
 
     private const double Mebibyte = 1 << 20;
 
-    // A node starts these threads when reads pile up, which may first happen at any age, and keeps them.
-    private const int ValueReadersMax = 8;
-
     private static readonly TimeSpan UsualSettling = TimeSpan.FromMinutes(10);
 
     public Func<IEnumerable<double>, double> Summary { get; private init; } = Trend.Median;
@@ -29,7 +26,7 @@ internal sealed record Curve(string Title, double Noise, TimeSpan Settling, Func
         [
             new("memory, MiB", Noise: 2, UsualSettling, () => ReadStatus(node, "RssAnon") / 1024),
             new("descriptors", Noise: 4, UsualSettling, () => Directory.GetFileSystemEntries($"/proc/{node.ProcessId}/fd").Length),
-            new("threads", Noise: ValueReadersMax, UsualSettling, () => ReadStatus(node, "Threads")),
+            new("threads", Noise: 2, UsualSettling, () => ReadStatus(node, "Threads")),
             new("data files", Noise: 3, UsualSettling, () => FileSizes(node.DataFolder).Length),
             new("data folder, MiB", Noise: 8, UsualSettling, () => FileSizes(node.DataFolder).Sum() / Mebibyte) { Summary = Trend.Peak },
             new("archive objects", Noise: 0, ArchiveKeep, () => FileSizes(archive).Length),
