@@ -89,10 +89,11 @@ internal sealed class BrokenHistories(ReplicaWorld world, ReplicaClients clients
     {
         Fork(() =>
         {
-            source.Run(new AddRoleOperation("lost"));
-            source.Run(new GrantLeaseOperation(99, 6_000));
+            // Changed users start a check of their own, which would protect a lease that is lost with them.
+            source.Run(world.Pick<Operation>(new AddRoleOperation("lost"), new GrantLeaseOperation(99, 6_000)));
             WriteBefore(heartbeats: 1);
         });
+        source.KeyReadMilliseconds = 3_000;
         WriteBefore(heartbeats: 2);
         var before = StoreContent.All(replica.Store, isExact: true);
         AwaitUnchanged(ReplicaCondition.SourceRestored);

@@ -99,7 +99,8 @@ internal sealed class FeederNode(ReplicaWorld world, StoreCluster cluster, Feede
     private void Send(ModelSource link, SourceCall call, Action<ReplicaProblem?> respond, long waited)
     {
         call.Target = call.Target.Urls.Length > 0 ? call.Target : call.Target with { Urls = options.Source };
-        if (call is ReadSourceChanges && waited < 1_000 && !link.HasChanges(call))
+        var awaitsChanges = call is ReadSourceChanges && waited < 1_000 && !link.HasChanges(call);
+        if (awaitsChanges || (call is ReadSourceKeys && waited < world.At(call.Target.Urls).KeyReadMilliseconds))
         {
             world.Agenda.After(WatchPollMilliseconds, () => Send(link, call, respond, waited + WatchPollMilliseconds));
             return;

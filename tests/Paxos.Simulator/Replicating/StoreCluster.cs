@@ -46,6 +46,9 @@ internal sealed class StoreCluster(ReplicaWorld world, string name)
 
     public bool IsStopped { get; set; }
 
+    /// <summary>How long a replica's read of single keys waits for the disk. Leases are listed from memory.</summary>
+    public long KeyReadMilliseconds { get; set; }
+
     /// <summary>Whether a read of a watch takes all that has arrived, so that no revision comes in parts.</summary>
     public bool KeepsRevisionsWhole { get; set; }
 
