@@ -88,7 +88,7 @@ public sealed class BackupTests(ITestOutputHelper output) : RealHostsTests
               replicaOf: {endpoints: ['http://127.0.0.1:1']}
               bootstrap: {fromBackup: { {{Archive}}, allowEmpty: true} }
             """);
-        await cluster.UntilReadyAsync();
+        await cluster.UntilConditionAsync("Ready", "False", "NoPrimary");
         var wait = await cluster.UntilConditionAsync("ReplicaHealthy", "False", "SourceUnreachable");
         output.WriteLine(wait);
         Assert.Contains("replicaOf", wait, StringComparison.Ordinal);

@@ -29,10 +29,11 @@ public sealed class ReplicaTests : RealHostsTests
             "clients: {replicas: 1}",
             "quotas: [{prefix: a/, size: 1Mi}]",
             $"replicaOf: {{endpoints: ['{UrlOf(east)}'], caSecret: east-trust, passwordSecret: {{name: late}}}}"));
-        await west.UntilReadyAsync();
+        await west.UntilConditionAsync("Ready", "False", "NoPrimary");
         Assert.Contains("Secret/late", await west.UntilConditionAsync(Healthy, "False", "SecretUnusable"), StringComparison.Ordinal);
         await west.GiveSecretAsync("late", ("password", sourcePassword));
         await west.UntilConditionAsync(Healthy, "True", "Streaming");
+        await west.UntilReadyAsync();
         await west.UntilAsync("the write is compared", resource =>
             resource["status"]!["replica"] is { } status && status["lastComparison"] is not null && (long?)status["revision"] == 2);
         var advice = await west.UntilConditionAsync("Advice", "True", "UsersDiffer");
