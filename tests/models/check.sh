@@ -10,6 +10,8 @@ cd "$work" || exit
 
 readonly PROGRESS=writes_resume
 bounds=(-DWRITES=1 -DEVENTS=2)
+# Optimizing would take longer than the short searches.
+tuning=(-DMEMLIM=1024)
 [[ ${PAXOS_LONG_TESTS:-} != 1 ]] || bounds=(-DWRITES=3 -DEVENTS=3)
 
 # Leaves the result in search.txt. Arguments: the model, one property or 0 for all those of safety, and definitions.
@@ -22,8 +24,7 @@ search() {
   definitions=("-DPROPERTY=$property" "${@:3}")
   rm -f ./*.trail search.txt
   spin "${definitions[@]}" -a "$model" > spin.txt || ! cat spin.txt || return 1
-  # Optimizing would take longer than the searches.
-  gcc -w -DNOREDUCE -DMEMLIM=1024 "${compiler[@]}" -o pan pan.c && ./pan -n -b -w21 -m100000 "${options[@]}" > search.txt
+  gcc -w -DNOREDUCE "${tuning[@]}" "${compiler[@]}" -o pan pan.c && ./pan -n -b -w21 -m100000 "${options[@]}" > search.txt
 }
 
 print_counterexample() {
@@ -41,6 +42,7 @@ is_violated() {
 }
 
 check_whole() {
+  [[ ${PAXOS_LONG_TESTS:-} != 1 ]] || local tuning=(-O2 -DMEMLIM=4096)
   check "$1" holds "${@:2}" "${bounds[@]}"
   grep -o '[0-9]* states, stored' search.txt
 }

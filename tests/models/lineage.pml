@@ -39,7 +39,7 @@ mtype = { no_needless_wait, Primary, Standby, Superseded };
 /* A cluster's replicated state, and what no node knows: the lineage that it truly has, and when its term began. */
 typedef Disk {
   mtype mode;
-  byte source, lineage, term, holder, known, standbys;
+  byte source, lineage, term, holder, known, known_term, standbys;
   byte true_lineage, began, began_known;
   bool had_standby, had_right_clock
 };
@@ -66,7 +66,7 @@ byte events, lineages = CLUSTERS;
 #define outranks(a, b) (are_related(a, b) && (disk[a].term > disk[b].term || wins_tie(a, b)))
 #define is_waiting(c) (is_primary(c) && IN(asking, c))
 #define follows(standby, c) (disk[standby].mode == Standby && disk[standby].source == c)
-#define has_yielded(other, c) (disk[other].mode == Superseded && disk[other].source == c)
+#define has_yielded(other, c) (disk[other].mode == Superseded && disk[other].source == c && disk[other].known_term <= disk[c].term)
 #define both_run(a, b) (a != b && IN(running, a) && IN(running, b))
 #define higher(a, b) ((a) > (b) -> (a) : (b))
 
@@ -76,6 +76,7 @@ inline assign(to, from) {
   to.standbys = from.standbys;
   to.had_standby = from.had_standby;
   to.known = from.known;
+  to.known_term = from.known_term;
   assign_history(to, from)
 }
 
@@ -103,6 +104,7 @@ inline demote(old, teller) {
   disk[old].mode = Superseded;
   disk[old].source = teller;
   disk[old].known = teller;
+  disk[old].known_term = disk[teller].term;
   asking = asking & ~ONLY(old)
 }
 
@@ -130,6 +132,7 @@ inline promote(c, is_clock_right) {
   disk[c].had_right_clock = is_clock_right;
   disk[c].mode = Primary;
   disk[c].known = 0;
+  disk[c].known_term = 0;
   disk[c].standbys = 0;
   disk[c].had_standby = false;
   asking = asking & ~ONLY(c);
@@ -259,6 +262,7 @@ proctype Cluster(byte c; byte a; byte b) {
   :: d_step { disk[c].mode == Superseded && both_run(c, disk[c].source) && writes(disk[c].source) ->
       disk[c].mode = Standby;
       disk[c].known = 0;
+      disk[c].known_term = 0;
       forget_promotion(c);
       assign_history(disk[c], disk[disk[c].source])
     }

@@ -29,7 +29,7 @@ internal static class PartnerRules
 
         // Applications find a primary that runs, so a cluster that starts does not stop it, whatever its term. It gives way.
         var isSuperseded = theirs.Outranks(mine)
-            ? !other.Replica.AwaitsPartner && !(other.Replica.Mode == ClusterMode.Superseded && other.Replica.SourceId == ownId)
+            ? !other.Replica.AwaitsPartner && !HasYielded(other.Replica, ownId, mine.Term)
             : isStarting && other.Replica.Rules.AcceptsWrites;
         return isSuperseded ? Demote(own.State, other.Replica, other.ClusterId, other.Urls, date) : null;
     }
@@ -96,6 +96,10 @@ internal static class PartnerRules
     }
 
     public static bool IsStandbyOf(ulong ownId, ReplicaState other) => other.IsReplica && other.SourceId == ownId;
+
+    // If the other cluster has seen a later term here, this cluster's disks have gone back since.
+    private static bool HasYielded(ReplicaState other, ulong ownId, long ownTerm) =>
+        other.Mode == ClusterMode.Superseded && other.SourceId == ownId && !(other.Supersession?.KnownTerm > ownTerm);
 
     private static ulong? FindClusterAt(string url, ReplicaState own) => own.Standbys.FirstOrDefault(it => it.Url == url) switch
     {

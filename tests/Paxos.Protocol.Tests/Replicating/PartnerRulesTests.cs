@@ -65,6 +65,25 @@ public sealed class PartnerRulesTests
         Assert.Equal(stops, PartnerRules.FindDemotion(At(Own), ownId: 1, Probe(other), isStarting, date: 0) is not null);
     }
 
+    // The partner has given way to this cluster in the known term. If that is not reached, this cluster's disks have gone back since.
+    [Theory]
+    [Trait("Rule", "Y9")]
+    [InlineData(4, false)]
+    [InlineData(5, false)]
+    [InlineData(7, true)]
+    public void A_higher_term_has_yielded_only_to_the_term_that_it_has_seen(long knownTerm, bool stops)
+    {
+        var other = InTerm(6) with
+        {
+            Stage = ReplicaStage.Streaming,
+            SourceId = 1,
+            IsDemotedByFailover = true,
+            Supersession = new(EndedTerm: 6, knownTerm, ClusterId: 1, From: 0, To: 0),
+        };
+
+        Assert.Equal(stops, PartnerRules.FindDemotion(At(Own), ownId: 1, Probe(other), isStarting: true, date: 0) is not null);
+    }
+
     [Fact]
     public void The_time_of_another_primary_begins_with_the_first_promotion_that_was_missed()
     {
