@@ -62,7 +62,7 @@ internal static class PromotionPlans
 
         var seen = source.Probe is { Failure: null } probe ? probe.Result.Revision : 0;
         var highest = new[] { known.Revision, LegacyReplica.FindFailoverMark(state), state.Report.SourceRevision, seen }.Max();
-        var revision = Math.Max(RevisionJump.Above(highest, source.Date), LegacyReplica.FindFailoverRevisionMin(state));
+        var revision = Math.Max(RevisionJump.Above(highest, source.Date), LegacyReplica.FindFailoverRevisionMin(state, highest));
         var force = new ForcePromotion(revision) { Promotion = Draft(kind, source) };
         return new(force, blocker)
         {

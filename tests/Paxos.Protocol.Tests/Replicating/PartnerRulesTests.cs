@@ -105,10 +105,13 @@ public sealed class PartnerRulesTests
     // The dates cover every position between two marks. The other cluster has written 1,000 revisions a second meanwhile.
     [Theory]
     [Trait("Rule", "Y9")]
-    [InlineData(1_000)]
-    [InlineData(4_000)]
-    [InlineData(60_000)]
-    public void A_failback_without_a_history_has_a_mark_above_the_other_clusters_revision(long millisecondsLater)
+    [InlineData(1_000, false)]
+    [InlineData(4_000, false)]
+    [InlineData(60_000, false)]
+    [InlineData(1_000, true)]
+    [InlineData(4_000, true)]
+    [InlineData(60_000, true)]
+    public void A_failback_without_a_history_has_a_mark_above_the_other_clusters_revision(long millisecondsLater, bool isNewCopy)
     {
         const long FirstDate = 1_800_000_000_000;
         for (var date = FirstDate; date < FirstDate + 11_000; date += 5)
@@ -122,9 +125,11 @@ public sealed class PartnerRulesTests
                 IsDemotedByFailover = true,
                 Report = new() { Kind = SourceKind.Paxos, AwaitsPromotion = true },
             };
+            var copy = At(new() { Stage = ReplicaStage.Streaming, SourceId = 2, Report = new() { Kind = SourceKind.Paxos } });
+            var known = isNewCopy ? copy with { Revision = promotedTo } : At(superseded);
             var evidence = new SourceEvidence(Probe: null, [], AgeMilliseconds: 0) { OwnId = 1, Date = date + millisecondsLater };
 
-            var plan = PromotionPlans.Promote(At(superseded), new(IsForced: true, PromotionKind.Failover), evidence);
+            var plan = PromotionPlans.Promote(known, new(IsForced: true, PromotionKind.Failover), evidence);
 
             Assert.InRange(Assert.IsType<ResumeSource>(plan.Mark).Term, promotedTo + millisecondsLater + 1, long.MaxValue);
         }

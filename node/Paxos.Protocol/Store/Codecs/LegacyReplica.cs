@@ -77,8 +77,9 @@ internal static class LegacyReplica
     /// The lowest revision for a failover of a cluster without a history; 0 for any. Its mark must be above the revision of the cluster
     /// that made the last mark, and the clock needs ten seconds from one mark to the next.
     /// </summary>
-    public static long FindFailoverRevisionMin(ReplicaState state) =>
-        state.History.Last is null && MarkOf(state.Term) is > 0 and var mark ? mark + (2 * (FenceCountMask + 1)) : 0;
+    /// <param name="highest">The highest known revision or mark. A new copy knows of its source's failover only by the revision.</param>
+    public static long FindFailoverRevisionMin(ReplicaState state, long highest) =>
+        state.History.Last is null && MarkOf(highest) is > 0 and var mark ? mark + (2 * (FenceCountMask + 1)) : 0;
 
     /// <summary>The term in which a primary is superseded by its former standby's mark; null if it is not.</summary>
     public static long? FindFailover(ReplicaResult own, ulong ownId, ReplicaState other) =>
