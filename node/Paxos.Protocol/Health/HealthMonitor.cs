@@ -142,7 +142,7 @@ internal sealed class HealthMonitor(Membership membership, Client? client, IRead
             + facts.FindReporters(NodeCondition.DiskStalled).Skip(facts.Acceptors.Count - facts.Quorum).Count();
         if (count > failingPeers)
         {
-            client?.Calls.ExpectCommit();
+            client?.Calls.ExpectCommitWithoutCall();
         }
 
         failingPeers = count;

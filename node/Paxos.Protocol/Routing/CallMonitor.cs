@@ -43,6 +43,9 @@ internal sealed class CallMonitor(BaseNode node, ClientRoutes routes, ClientSess
     /// <summary>Writes fail unless something is committed soon.</summary>
     public void ExpectCommit() => Writes.Begin(node.Now);
 
+    /// <summary>The same on a suspicion. A keep-alive follows if nothing is committed.</summary>
+    public void ExpectCommitWithoutCall() => Writes.BeginWithoutCall(node.Now);
+
     public void OnCommit()
     {
         Writes.Succeed(node.Now);

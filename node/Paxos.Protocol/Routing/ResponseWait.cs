@@ -17,6 +17,7 @@ internal sealed class ResponseWait(long patienceMillisecondsMin)
 
     private readonly List<long> samples = [];
     private Instant? waitingSince;
+    private bool hasCall;
     private Instant firstWaitAt;
     private Instant periodStart;
     private Instant routeChangedAt;
@@ -36,6 +37,13 @@ internal sealed class ResponseWait(long patienceMillisecondsMin)
 
     public void Begin(Instant now)
     {
+        BeginWithoutCall(now);
+        hasCall = true;
+    }
+
+    /// <summary>Begins a wait that a response to an earlier call may end at any moment, so its length tells nothing.</summary>
+    public void BeginWithoutCall(Instant now)
+    {
         firstWaitAt = IsWaiting ? firstWaitAt : now;
         waitingSince ??= now;
     }
@@ -49,13 +57,14 @@ internal sealed class ResponseWait(long patienceMillisecondsMin)
 
     public void Succeed(Instant now)
     {
-        if (IsWaiting)
+        if (hasCall)
         {
             AddSample(Math.Min(Math.Min(MillisecondsAt(now), now.Since(routeChangedAt)), PatienceMilliseconds), now);
         }
 
         SucceededAt = now;
         waitingSince = null;
+        hasCall = false;
     }
 
     private void AddSample(long milliseconds, Instant now)

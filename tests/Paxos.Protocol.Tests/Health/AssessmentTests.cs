@@ -141,6 +141,27 @@ public sealed class AssessmentTests
         Assert.Equal(expected, wait.PatienceMilliseconds);
     }
 
+    [Theory]
+    [Trait("Rule", "J2")]
+    [InlineData(false, 8_000)]
+    [InlineData(true, 4_000)]
+    public void A_wait_on_suspicion_is_measured_only_if_a_call_was_made_in_it(bool hasCall, long expected)
+    {
+        var wait = new ResponseWait(patienceMillisecondsMin: 3_000);
+        wait.Begin(new(0));
+        wait.Succeed(new(2_000));
+
+        wait.BeginWithoutCall(new(5_000));
+        if (hasCall)
+        {
+            wait.Begin(new(5_500));
+        }
+
+        wait.Succeed(new(6_000));
+
+        Assert.Equal(expected, wait.PatienceMilliseconds);
+    }
+
     [Fact]
     [Trait("Rule", "J2")]
     public void Only_a_node_that_was_ready_stays_so_through_an_election()
