@@ -38,6 +38,9 @@ internal sealed class Uploader(ArchiveContext context, LogUpload log, BaseBackup
 
     // Since when this learner has lacked the log after the archive's end (tail); null if it has that log.
     private long? lackingSince;
+
+    // How long it had lacked that log before the archive last failed.
+    private TimeSpan lackedBefore;
     private bool needsNewWindow;
     private (LearnerPosition Position, ulong Barrier)? restartCandidate;
 
@@ -89,11 +92,16 @@ internal sealed class Uploader(ArchiveContext context, LogUpload log, BaseBackup
     }
 
     /// <summary>
-    /// Forces a new audit, because a failed request may still have taken effect. Also restarts the wait for another learner to take over,
-    /// since the archive may have been unreachable for the others too.
+    /// Forces a new audit, because a failed request may still have taken effect. Also pauses the wait for another learner to take over,
+    /// since the archive may have been unreachable for the others too, from the last audit on.
     /// </summary>
     public void OnFailure()
     {
+        if (auditedAt > lackingSince)
+        {
+            lackedBefore += context.Time.GetElapsedTime(lackingSince.Value, auditedAt.Value);
+        }
+
         auditedAt = null;
         lackingSince = null;
     }
@@ -119,6 +127,12 @@ internal sealed class Uploader(ArchiveContext context, LogUpload log, BaseBackup
             TailRelation.Pending => lackingSince,
             _ => null,
         };
+        if (relation is TailRelation.Gap or TailRelation.Unproven)
+        {
+            // The archive has responded, so the obstacle is what a person needs to know.
+            context.Progress = context.Progress with { Failure = null };
+        }
+
         if (relation == TailRelation.Pending || !(relation == TailRelation.Continues || MayDecide(relation)))
         {
             return false;
@@ -126,6 +140,7 @@ internal sealed class Uploader(ArchiveContext context, LogUpload log, BaseBackup
 
         proof = null;
         lackingSince = null;
+        lackedBefore = TimeSpan.Zero;
         if (relation is TailRelation.Continues or TailRelation.Empty or TailRelation.Gap)
         {
             needsNewWindow = relation != TailRelation.Continues;
@@ -145,7 +160,7 @@ internal sealed class Uploader(ArchiveContext context, LogUpload log, BaseBackup
     {
         TailRelation.Empty => true,
         TailRelation.Gap or TailRelation.Unproven =>
-            context.Position.IsAlone || context.Time.HasPassed(lackingSince, context.Options.GapDelay),
+            context.Position.IsAlone || context.Time.HasPassed(lackingSince, context.Options.GapDelay - lackedBefore),
         _ => context.Register.HasPassed(proofBarrier ??= context.Register.SendBarrier(), context.Position),
     };
 

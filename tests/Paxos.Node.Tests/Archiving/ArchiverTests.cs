@@ -157,6 +157,34 @@ public sealed class ArchiverTests : IDisposable
         Assert.Equal(isTrimmed, chains[0].Gap is not null && chains[0].GapText.Contains("a new chain", StringComparison.Ordinal));
     }
 
+    // The wait is a minute. Of the 25 s between two failures, the 20 s up to the last audit count.
+    [Theory]
+    [Trait("Rule", "H1")]
+    [InlineData(2, 0)]
+    [InlineData(4, 1)]
+    public void The_wait_for_a_learner_with_the_log_adds_up_between_failures_and_leaves_them_out(int failures, int gaps)
+    {
+        using var archiver = learner.NewArchiver(() => objects.Open());
+        learner.Write(25, archiver);
+        learner.Write(300);
+        learner.TrimmedTo = new(200);
+        learner.IsAlone = false;
+
+        for (var count = 0; count < failures; count++)
+        {
+            learner.Write(25, archiver);
+            learner.Write(100);
+            objects.AfterCall = () => throw new BackupException("It does not respond.", new IOException());
+            Assert.Throws<BackupException>(() => learner.Step(archiver));
+            objects.AfterCall = () => { };
+        }
+
+        learner.Write(5, archiver);
+
+        Assert.Equal(gaps, archiver.Progress.GapCount);
+        Assert.Null(archiver.Progress.Failure);
+    }
+
     [Fact]
     [Trait("Rule", "H7")]
     public void Retention_keeps_every_moment_of_its_time_and_leaves_other_clusters_alone()

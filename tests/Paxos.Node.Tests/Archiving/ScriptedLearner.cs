@@ -56,6 +56,9 @@ internal sealed class ScriptedLearner : ILearnerDisk
 
     public Slot TrimmedTo { get; set; }
 
+    /// <summary>False if another learner might take over.</summary>
+    public bool IsAlone { get; set; } = true;
+
     public KeyValueStore Store => machine.Store;
 
     public ulong ClusterId => configuration.ClusterId;
@@ -96,7 +99,7 @@ internal sealed class ScriptedLearner : ILearnerDisk
             ClusterTime = clusterTime,
             Keys = Store.KeyCount,
             Learners = [.. processes.Values.Select(process => process.Name)],
-            IsAlone = true,
+            IsAlone = IsAlone,
             Replica = Store.Replica,
             RestoredFrom = RestoredFrom,
         };
