@@ -26,6 +26,9 @@ internal sealed class Claims
         };
     }
 
+    /// <summary>A process has a new assessment, which follows the one that <see cref="Of"/> still returns.</summary>
+    public event Action<SimulatedProcess, Assessment>? Assessed;
+
     /// <summary>How often a node has begun to refuse calls that require a leader.</summary>
     public int CutOffs { get; private set; }
 
@@ -63,6 +66,7 @@ internal sealed class Claims
         }
 
         CutOffs += next.IsCutOff && !reporter.Last.IsCutOff ? 1 : 0;
+        Assessed?.Invoke(process, next);
         reporter.Last = next;
         if (++reporter.Rounds % RoundsPerGossip == 0)
         {
