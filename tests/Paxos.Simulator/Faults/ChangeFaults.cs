@@ -123,14 +123,14 @@ internal sealed class ChangeFaults(World world, DiskDamage damage, NetworkFaults
                 world.Network.Gap = (proposer.HighestBallot, proposer.NextSlot);
                 world.Agenda.After(Random.Next(200, 1_500), () => world.Network.Gap = null);
                 break;
-            case 10:
+            case 10 when leader.NodeOf(Role.Proposer) is Proposer { Activity: not ProposerActivity.Standby }:
                 AddLateChange(leader);
                 break;
         }
     }
 
     // A deposed leader's change can be recovered behind the one that won. That takes so many faults in a row that it is put into the
-    // leader's queue here; a scenario test has the whole schedule.
+    // leader's queue here; a scenario test has the whole schedule. A standby would relay it, and no link carries such a command.
     private void AddLateChange(SimulatedProcess leader)
     {
         if (world.Checkers.Configurations is [.., var from, var won])
