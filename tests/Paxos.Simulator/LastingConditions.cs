@@ -1,3 +1,4 @@
+using Paxos.Protocol.Links;
 using Paxos.Simulator.Faults;
 
 namespace Paxos.Simulator;
@@ -18,6 +19,7 @@ internal sealed class LastingConditions
     private readonly double[,] busyUntil;
     private readonly long[,] lastArrivals;
     private readonly long[] disksStalledUntil;
+    private readonly Dictionary<(int From, int To, object Key), long> longArrivals = [];
 
     /// <summary>Draws the sites, their distances and the disks, up to what the rates say.</summary>
     public LastingConditions(World world, FaultRates rates)
@@ -60,15 +62,22 @@ internal sealed class LastingConditions
     /// <summary>The same for the disks of one process.</summary>
     public void StallDisk(string name, long milliseconds) => disksStalledUntil[world.Find(name)!.Index] = world.Agenda.Now + milliseconds;
 
+    /// <summary>Whether a node's link would drop this message, because it is long and its first copy is under way (rule Q8).</summary>
+    public bool IsRepetition(Parcel parcel) => FindKey(parcel) is { } key && longArrivals.GetValueOrDefault(key) > world.Agenda.Now;
+
     /// <summary>How long a message takes that would take <paramref name="delay"/> on a short, wide link.</summary>
     public long AddTransit(Parcel parcel, long delay)
     {
         var from = parcel.Source;
         var to = parcel.Target;
-        var isNarrow = rates.LinkBytesPerMillisecond > 0 && sites[from] != sites[to];
-        var sending = isNarrow ? parcel.Bytes.Length / (double)rates.LinkBytesPerMillisecond : 0;
+        var sending = IsNarrow(parcel) ? parcel.Bytes.Length / (double)rates.LinkBytesPerMillisecond : 0;
         busyUntil[from, to] = Math.Max(busyUntil[from, to], world.Agenda.Now) + sending;
         lastArrivals[from, to] = Math.Max(lastArrivals[from, to], (long)busyUntil[from, to] + oneWay[sites[from], sites[to]] + delay);
+        if (FindKey(parcel) is { } key)
+        {
+            longArrivals[key] = lastArrivals[from, to];
+        }
+
         return lastArrivals[from, to] - world.Agenda.Now;
     }
 
@@ -93,4 +102,11 @@ internal sealed class LastingConditions
 
         PlanStall(process);
     });
+
+    private bool IsNarrow(Parcel parcel) => rates.LinkBytesPerMillisecond > 0 && sites[parcel.Source] != sites[parcel.Target];
+
+    private (int From, int To, object Key)? FindKey(Parcel parcel) =>
+        IsNarrow(parcel) && parcel.Bytes.Length >= Lanes.LongBytes && Lanes.KeyOf(parcel.Envelope) is { } key
+            ? (parcel.Source, parcel.Target, key)
+            : null;
 }

@@ -168,6 +168,12 @@ internal sealed class SimulatedNetwork
             return;
         }
 
+        if (world.Conditions?.IsRepetition(parcel) == true)
+        {
+            world.Counters.RepetitionsDropped++;
+            return;
+        }
+
         // A stream delivers what it is given once or not at all; what its sender repeats comes twice, and those copies are modelled here.
         // Commands are the exception: a client node that repeats them knows it, and takes no refusal of one copy for the other's.
         var copies = message is not Submit && world.Random.Chance(faults.Duplicate) ? 2 : 1;
