@@ -161,8 +161,12 @@ internal sealed class FailoverProcedures(Fleet fleet, Habits habits, ReplicaProc
         return isPromoted;
     }
 
-    private void AwaitSuperseded(KnownCluster old) =>
-        Await(old, () => old is { TakesWrites: false, Status.Replication: ReplicaCondition.Superseded }, "is not superseded");
+    // A successor stops only a primary that writes. One that lacks the login to ask goes on waiting, and its status says so.
+    private void AwaitSuperseded(KnownCluster old) => Await(
+        old,
+        () => old is { TakesWrites: false, Status.Replication: ReplicaCondition.Superseded }
+            or { TakesWrites: false, Status.Replication: ReplicaCondition.AwaitingPartner, Manifest.HasSourceLogin: false },
+        "is not superseded");
 
     private void CheckArchive(KnownCluster old, Write? written, DateTimeOffset at)
     {
