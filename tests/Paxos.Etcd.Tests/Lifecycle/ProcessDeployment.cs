@@ -29,6 +29,8 @@ internal sealed class ProcessDeployment : IDeployment, IAsyncDisposable
 
     public DateTimeOffset Now => DateTimeOffset.UtcNow;
 
+    public bool EtcdDemandsCertificate => true;
+
     // The manual's times, and two seconds or more for the age of a status.
     public DeploymentTimes Times { get; } = new(
         RecoveryPoint: (2 * OwnedCluster.ArchiveInterval) + TimeSpan.FromSeconds(5 + 2),

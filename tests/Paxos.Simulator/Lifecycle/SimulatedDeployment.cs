@@ -26,6 +26,8 @@ internal sealed class SimulatedDeployment(Region region) : IDeployment
         Users: TimeSpan.FromSeconds(15),
         Patience: TimeSpan.FromSeconds(90));
 
+    public bool EtcdDemandsCertificate => false;
+
     /// <summary>Also those that have lost their folders.</summary>
     public List<ClusterSite> Clusters { get; } = [];
 

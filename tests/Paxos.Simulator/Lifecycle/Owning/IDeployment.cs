@@ -10,6 +10,9 @@ internal interface IDeployment
 
     public DeploymentTimes Times { get; }
 
+    /// <summary>Whether etcd demands a certificate. A replica that shows one and demands none serves only with etcd's users.</summary>
+    public bool EtcdDemandsCertificate { get; }
+
     public void Wait(TimeSpan time);
 
     /// <summary>Writes a line to the log of the run.</summary>

@@ -94,7 +94,8 @@ internal sealed class Owner
             fleet.Run(fleet.Primary, OwnerCommand.SetQuota);
         }
 
-        if (habits.Has(Feature.Users) && habits.Chance(0.5))
+        var needsUsers = habits.Has(Feature.EtcdSource) && fleet.Deployment.EtcdDemandsCertificate;
+        if ((habits.Has(Feature.Users) && habits.Chance(0.5)) || needsUsers)
         {
             fleet.Run(fleet.Primary, OwnerCommand.EnableUsers);
         }
