@@ -161,12 +161,22 @@ internal sealed class FailoverProcedures(Fleet fleet, Habits habits, ReplicaProc
         return isPromoted;
     }
 
-    // A successor stops only a primary that writes. One that lacks the login to ask goes on waiting, and its status says so.
-    private void AwaitSuperseded(KnownCluster old) => Await(
-        old,
-        () => old is { TakesWrites: false, Status.Replication: ReplicaCondition.Superseded }
-            or { TakesWrites: false, Status.Replication: ReplicaCondition.AwaitingPartner, Manifest.HasSourceLogin: false },
-        "is not superseded");
+    // A successor stops only a primary that writes. One that is refused for want of a login waits until it gets one.
+    private void AwaitSuperseded(KnownCluster old)
+    {
+        Await(old, () => IsSuperseded() || LacksLogin(), "is not superseded");
+        if (LacksLogin())
+        {
+            fleet.Start(old.Site, old.Manifest with { HasSourceLogin = true });
+            Await(old, IsSuperseded, "is not superseded although it has a login");
+        }
+
+        bool IsSuperseded() => old is { TakesWrites: false, Status.Replication: ReplicaCondition.Superseded };
+
+        bool LacksLogin() => old is { TakesWrites: false, Manifest.HasSourceLogin: false, Status: { } status }
+            && status.Replication == ReplicaCondition.AwaitingPartner
+            && status.Text.Contains("a login is required", StringComparison.Ordinal);
+    }
 
     private void CheckArchive(KnownCluster old, Write? written, DateTimeOffset at)
     {
