@@ -110,6 +110,7 @@ public sealed class FailoverTests
         await using var balancer = new LoadBalancer(east, west);
         await balancer.UntilLoggedAsync("west3 is DOWN");
         await WriteAsync("before", east);
+        await UntilIntroducedAsync(west);
 
         await east.KillAsync();
         await west.RunAsync(FailOver);
@@ -143,6 +144,10 @@ public sealed class FailoverTests
         await primary.StartAsync();
         await primary.RunAsync("put colour green");
         await standby.ReplicateAsync(primary);
-        await Wait.UntilAsync("both know of each other", async () => (await standby.RunAsync("replica status")).Contains("LINEAGE"));
+        await UntilIntroducedAsync(standby);
     }
+
+    // A blank primary records no standby, so the first term begins only at the standby's next probe after the first write.
+    private static Task UntilIntroducedAsync(PaxosSite standby) =>
+        Wait.UntilAsync("both know of each other", async () => (await standby.RunAsync("replica status")).Contains("LINEAGE"));
 }
