@@ -4,7 +4,7 @@
 #   docker compose down                     the data stays in volumes; --volumes deletes it
 # Whoever reaches a client port can read and write everything, so the ports are on 127.0.0.1 unless BIND_ADDRESS names another address.
 x-node: &node
-  image: ${NODE_IMAGE:-paxos-node:0.8.0}
+  image: ${NODE_IMAGE:-paxos-node:0.9.0}
   environment:
     PAXOS_LISTEN_ADDRESS: 0.0.0.0
     PAXOS_ACCEPTORS: acceptor1=acceptor1:7000,acceptor2=acceptor2:7000,acceptor3=acceptor3:7000
@@ -74,7 +74,7 @@ services:
     ports: ["${BIND_ADDRESS:-127.0.0.1}:8010:8000", "${BIND_ADDRESS:-127.0.0.1}:6002:6001"]
     tmpfs: [/data]
   paxosctl:
-    image: ${TOOLS_IMAGE:-paxos-etcd:0.8.0}
+    image: ${TOOLS_IMAGE:-paxos-etcd:0.9.0}
     build: {context: .., dockerfile: node/Dockerfile, target: etcd, args: [SDK, RUNTIME]}
     pull_policy: never
     profiles: [tools]

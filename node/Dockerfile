@@ -1,8 +1,8 @@
 # The image paxos-node, for all four roles. It is built in one of two ways; both give the same program, user, volume and ports.
 #
-#   docker build -t paxos-node:0.8.0 .      or the URL of the git repository in place of the dot
+#   docker build -t paxos-node:0.9.0 .      or the URL of the git repository in place of the dot
 #     with a registry: compiles in Microsoft's SDK image and stands on its image for programs that bring their runtime.
-#   docker build -f node/Dockerfile --target local -t paxos-node:0.8.0 FOLDER
+#   docker build -f node/Dockerfile --target local -t paxos-node:0.9.0 FOLDER
 #     without one: takes the files that build/image.sh made on this machine, C libraries included; swarm/run.sh does it, and
 #     operator/build-images.sh.
 #     --build-arg BASE=IMAGE puts them on another base than an empty one.

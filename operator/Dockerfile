@@ -1,8 +1,8 @@
 # The operator's image. It is built in one of two ways, as the node's is (node/Dockerfile); both give the same program, user and port.
 #
-#   docker build -f operator/Dockerfile -t paxos-operator:0.8.0 .
+#   docker build -f operator/Dockerfile -t paxos-operator:0.9.0 .
 #     with a registry: compiles in Microsoft's SDK image and stands on its image for self-contained programs.
-#   docker build -f operator/Dockerfile --target local -t paxos-operator:0.8.0 FOLDER
+#   docker build -f operator/Dockerfile --target local -t paxos-operator:0.9.0 FOLDER
 #     without one: takes the files that build/image.sh made on this machine, C libraries included; operator/build-images.sh does it.
 #     --build-arg BASE=IMAGE puts them on another base than an empty one.
 #

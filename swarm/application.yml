@@ -3,7 +3,7 @@
 version: "3.8"
 services:
   worker:
-    image: paxos-etcd:0.8.0
+    image: paxos-etcd:0.9.0
     command: [etcdctl, elect, /checkout/leader, worker]
     user: "10001"
     environment:

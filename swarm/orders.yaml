@@ -4,7 +4,7 @@ kind: PaxosCluster
 metadata:
   name: orders
 spec:
-  version: "0.8.0"
+  version: "0.9.0"
   image:
     repository: paxos-node
   layout: Combined

@@ -3,7 +3,7 @@
 version: "3.8"
 services:
   proposer1:
-    image: "paxos-node:0.8.0"
+    image: "paxos-node:0.9.0"
     hostname: proposer1
     command:
     - "--name"
@@ -58,7 +58,7 @@ services:
       paxos.dev/cluster: paxos
       paxos.dev/role: proposer
       paxos.dev/node: proposer1
-      paxos.dev/version: "0.8.0"
+      paxos.dev/version: "0.9.0"
     deploy:
       mode: replicated
       replicas: 1
@@ -67,7 +67,7 @@ services:
         paxos.dev/cluster: paxos
         paxos.dev/role: proposer
         paxos.dev/node: proposer1
-        paxos.dev/version: "0.8.0"
+        paxos.dev/version: "0.9.0"
       resources:
         limits:
           memory: "512M"
@@ -88,7 +88,7 @@ services:
         failure_action: pause
         monitor: "30s"
   proposer2:
-    image: "paxos-node:0.8.0"
+    image: "paxos-node:0.9.0"
     hostname: proposer2
     command:
     - "--name"
@@ -143,7 +143,7 @@ services:
       paxos.dev/cluster: paxos
       paxos.dev/role: proposer
       paxos.dev/node: proposer2
-      paxos.dev/version: "0.8.0"
+      paxos.dev/version: "0.9.0"
     deploy:
       mode: replicated
       replicas: 1
@@ -152,7 +152,7 @@ services:
         paxos.dev/cluster: paxos
         paxos.dev/role: proposer
         paxos.dev/node: proposer2
-        paxos.dev/version: "0.8.0"
+        paxos.dev/version: "0.9.0"
       resources:
         limits:
           memory: "512M"
@@ -173,7 +173,7 @@ services:
         failure_action: pause
         monitor: "30s"
   proposer3:
-    image: "paxos-node:0.8.0"
+    image: "paxos-node:0.9.0"
     hostname: proposer3
     command:
     - "--name"
@@ -228,7 +228,7 @@ services:
       paxos.dev/cluster: paxos
       paxos.dev/role: proposer
       paxos.dev/node: proposer3
-      paxos.dev/version: "0.8.0"
+      paxos.dev/version: "0.9.0"
     deploy:
       mode: replicated
       replicas: 1
@@ -237,7 +237,7 @@ services:
         paxos.dev/cluster: paxos
         paxos.dev/role: proposer
         paxos.dev/node: proposer3
-        paxos.dev/version: "0.8.0"
+        paxos.dev/version: "0.9.0"
       resources:
         limits:
           memory: "512M"
@@ -258,7 +258,7 @@ services:
         failure_action: pause
         monitor: "30s"
   acceptor1:
-    image: "paxos-node:0.8.0"
+    image: "paxos-node:0.9.0"
     hostname: acceptor1
     command:
     - "--name"
@@ -318,7 +318,7 @@ services:
       paxos.dev/cluster: paxos
       paxos.dev/role: acceptor
       paxos.dev/node: acceptor1
-      paxos.dev/version: "0.8.0"
+      paxos.dev/version: "0.9.0"
     deploy:
       mode: replicated
       replicas: 1
@@ -327,7 +327,7 @@ services:
         paxos.dev/cluster: paxos
         paxos.dev/role: acceptor
         paxos.dev/node: acceptor1
-        paxos.dev/version: "0.8.0"
+        paxos.dev/version: "0.9.0"
       placement:
         constraints:
         - "node.labels.paxos.acceptor1 == true"
@@ -351,7 +351,7 @@ services:
         failure_action: pause
         monitor: "30s"
   acceptor2:
-    image: "paxos-node:0.8.0"
+    image: "paxos-node:0.9.0"
     hostname: acceptor2
     command:
     - "--name"
@@ -411,7 +411,7 @@ services:
       paxos.dev/cluster: paxos
       paxos.dev/role: acceptor
       paxos.dev/node: acceptor2
-      paxos.dev/version: "0.8.0"
+      paxos.dev/version: "0.9.0"
     deploy:
       mode: replicated
       replicas: 1
@@ -420,7 +420,7 @@ services:
         paxos.dev/cluster: paxos
         paxos.dev/role: acceptor
         paxos.dev/node: acceptor2
-        paxos.dev/version: "0.8.0"
+        paxos.dev/version: "0.9.0"
       placement:
         constraints:
         - "node.labels.paxos.acceptor2 == true"
@@ -444,7 +444,7 @@ services:
         failure_action: pause
         monitor: "30s"
   acceptor3:
-    image: "paxos-node:0.8.0"
+    image: "paxos-node:0.9.0"
     hostname: acceptor3
     command:
     - "--name"
@@ -504,7 +504,7 @@ services:
       paxos.dev/cluster: paxos
       paxos.dev/role: acceptor
       paxos.dev/node: acceptor3
-      paxos.dev/version: "0.8.0"
+      paxos.dev/version: "0.9.0"
     deploy:
       mode: replicated
       replicas: 1
@@ -513,7 +513,7 @@ services:
         paxos.dev/cluster: paxos
         paxos.dev/role: acceptor
         paxos.dev/node: acceptor3
-        paxos.dev/version: "0.8.0"
+        paxos.dev/version: "0.9.0"
       placement:
         constraints:
         - "node.labels.paxos.acceptor3 == true"
@@ -537,7 +537,7 @@ services:
         failure_action: pause
         monitor: "30s"
   learner1:
-    image: "paxos-node:0.8.0"
+    image: "paxos-node:0.9.0"
     hostname: learner1
     command:
     - "--name"
@@ -597,7 +597,7 @@ services:
       paxos.dev/cluster: paxos
       paxos.dev/role: learner
       paxos.dev/node: learner1
-      paxos.dev/version: "0.8.0"
+      paxos.dev/version: "0.9.0"
     deploy:
       mode: replicated
       replicas: 1
@@ -606,7 +606,7 @@ services:
         paxos.dev/cluster: paxos
         paxos.dev/role: learner
         paxos.dev/node: learner1
-        paxos.dev/version: "0.8.0"
+        paxos.dev/version: "0.9.0"
       placement:
         constraints:
         - "node.labels.paxos.learner1 == true"
@@ -630,7 +630,7 @@ services:
         failure_action: pause
         monitor: "30s"
   learner2:
-    image: "paxos-node:0.8.0"
+    image: "paxos-node:0.9.0"
     hostname: learner2
     command:
     - "--name"
@@ -690,7 +690,7 @@ services:
       paxos.dev/cluster: paxos
       paxos.dev/role: learner
       paxos.dev/node: learner2
-      paxos.dev/version: "0.8.0"
+      paxos.dev/version: "0.9.0"
     deploy:
       mode: replicated
       replicas: 1
@@ -699,7 +699,7 @@ services:
         paxos.dev/cluster: paxos
         paxos.dev/role: learner
         paxos.dev/node: learner2
-        paxos.dev/version: "0.8.0"
+        paxos.dev/version: "0.9.0"
       placement:
         constraints:
         - "node.labels.paxos.learner2 == true"
@@ -723,7 +723,7 @@ services:
         failure_action: pause
         monitor: "30s"
   client1:
-    image: "paxos-node:0.8.0"
+    image: "paxos-node:0.9.0"
     hostname: client1
     command:
     - "--name"
@@ -785,7 +785,7 @@ services:
       paxos.dev/cluster: paxos
       paxos.dev/role: client
       paxos.dev/node: client1
-      paxos.dev/version: "0.8.0"
+      paxos.dev/version: "0.9.0"
     deploy:
       mode: replicated
       replicas: 1
@@ -794,7 +794,7 @@ services:
         paxos.dev/cluster: paxos
         paxos.dev/role: client
         paxos.dev/node: client1
-        paxos.dev/version: "0.8.0"
+        paxos.dev/version: "0.9.0"
       resources:
         limits:
           memory: "512M"
@@ -815,7 +815,7 @@ services:
         failure_action: pause
         monitor: "30s"
   client2:
-    image: "paxos-node:0.8.0"
+    image: "paxos-node:0.9.0"
     hostname: client2
     command:
     - "--name"
@@ -877,7 +877,7 @@ services:
       paxos.dev/cluster: paxos
       paxos.dev/role: client
       paxos.dev/node: client2
-      paxos.dev/version: "0.8.0"
+      paxos.dev/version: "0.9.0"
     deploy:
       mode: replicated
       replicas: 1
@@ -886,7 +886,7 @@ services:
         paxos.dev/cluster: paxos
         paxos.dev/role: client
         paxos.dev/node: client2
-        paxos.dev/version: "0.8.0"
+        paxos.dev/version: "0.9.0"
       resources:
         limits:
           memory: "512M"

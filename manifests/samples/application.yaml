@@ -4,7 +4,7 @@ kind: PaxosCluster
 metadata:
   name: shop
 spec:
-  version: "0.8.0"
+  version: "0.9.0"
   image:
     repository: paxos-node
   layout: Combined
@@ -42,7 +42,7 @@ spec:
       automountServiceAccountToken: false
       containers:
       - name: checkout
-        image: paxos-etcd:0.8.0
+        image: paxos-etcd:0.9.0
         command: [etcdctl, elect, /checkout/leader, $(POD_NAME)]
         env:
         - name: POD_NAME

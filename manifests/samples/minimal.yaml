@@ -5,7 +5,7 @@ kind: PaxosCluster
 metadata:
   name: minimal
 spec:
-  version: "0.8.0"
+  version: "0.9.0"
   image:
     repository: paxos-node
   acceptors:

@@ -4,7 +4,7 @@ kind: PaxosCluster
 metadata:
   name: production
 spec:
-  version: "0.8.0"
+  version: "0.9.0"
   image:
     repository: registry.example.com/paxos-node
     pullSecrets: [registry]

@@ -7,7 +7,7 @@ namespace Paxos.Operator.EndToEnd.Tests;
 /// <summary>The operator takes over what the last release has deployed.</summary>
 public sealed class TakeoverTests(ITestOutputHelper output) : RealHostsTests
 {
-    private const string Released = "0.7.0";
+    private const string Released = "0.8.0";
 
     [LocalFact(isLong: true)]
     public async Task A_cluster_of_the_last_release_is_taken_over_without_a_restart_and_upgraded_by_one_roll_and_no_request_fails()

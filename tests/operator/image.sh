@@ -7,7 +7,7 @@ cd "$root" || exit
 source tests/Shared/engine.sh
 source build/kubernetes-tools.sh
 
-readonly IMAGE=paxos-operator:0.8.0
+readonly IMAGE=paxos-operator:0.9.0
 readonly MEGABYTES_MAX=80
 readonly SERVER=tests/Paxos.ControlPlane/bin/Release/net10.0/Paxos.ControlPlane
 # Restricted as in the chart. The API server is on the host, so the container uses its network.

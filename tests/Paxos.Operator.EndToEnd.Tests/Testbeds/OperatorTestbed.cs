@@ -18,7 +18,7 @@ internal abstract class OperatorTestbed(string folder, string program) : Testbed
     private const string First = "first";
     private const int TailLines = 30;
 
-    protected static readonly NodeVersions Images = new("paxos-node", "0.8.0", "0.8.1", Crashing: "0.8.2-crashing");
+    protected static readonly NodeVersions Images = new("paxos-node", "0.9.0", "0.9.1", Crashing: "0.9.2-crashing");
 
     private readonly Lock gate = new();
     private readonly List<OperatorProcess> operators = [];

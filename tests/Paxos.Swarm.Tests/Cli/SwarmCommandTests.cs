@@ -18,7 +18,7 @@ public sealed class SwarmCommandTests : IDisposable
     {
         var (exitCode, output, _) = await RunAsync("swarm", "generate", "-f", Sample, "--images");
 
-        Assert.Equal((0, "paxos-node:0.8.0\n"), (exitCode, output));
+        Assert.Equal((0, "paxos-node:0.9.0\n"), (exitCode, output));
     }
 
     [Fact]

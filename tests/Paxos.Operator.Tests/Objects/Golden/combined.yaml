@@ -305,7 +305,7 @@ spec:
         paxos.dev/cluster: combined
         paxos.dev/role: acceptor
         paxos.dev/node: acceptor1
-        paxos.dev/version: "0.8.0"
+        paxos.dev/version: "0.9.0"
     spec:
       affinity:
         podAntiAffinity:
@@ -377,7 +377,7 @@ spec:
           value: text
         - name: PAXOS_CLUSTER_NAME
           value: combined
-        image: "paxos-node:0.8.0"
+        image: "paxos-node:0.9.0"
         imagePullPolicy: IfNotPresent
         lifecycle:
           preStop:
@@ -504,7 +504,7 @@ spec:
         paxos.dev/cluster: combined
         paxos.dev/role: acceptor
         paxos.dev/node: acceptor2
-        paxos.dev/version: "0.8.0"
+        paxos.dev/version: "0.9.0"
     spec:
       affinity:
         podAntiAffinity:
@@ -576,7 +576,7 @@ spec:
           value: text
         - name: PAXOS_CLUSTER_NAME
           value: combined
-        image: "paxos-node:0.8.0"
+        image: "paxos-node:0.9.0"
         imagePullPolicy: IfNotPresent
         lifecycle:
           preStop:
@@ -703,7 +703,7 @@ spec:
         paxos.dev/cluster: combined
         paxos.dev/role: acceptor
         paxos.dev/node: acceptor3
-        paxos.dev/version: "0.8.0"
+        paxos.dev/version: "0.9.0"
     spec:
       affinity:
         podAntiAffinity:
@@ -775,7 +775,7 @@ spec:
           value: text
         - name: PAXOS_CLUSTER_NAME
           value: combined
-        image: "paxos-node:0.8.0"
+        image: "paxos-node:0.9.0"
         imagePullPolicy: IfNotPresent
         lifecycle:
           preStop:

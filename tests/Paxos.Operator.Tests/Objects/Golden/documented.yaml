@@ -428,7 +428,7 @@ spec:
         paxos.dev/cluster: paxos
         paxos.dev/role: acceptor
         paxos.dev/node: acceptor1
-        paxos.dev/version: "0.8.0"
+        paxos.dev/version: "0.9.0"
     spec:
       affinity:
         podAntiAffinity:
@@ -495,7 +495,7 @@ spec:
           value: text
         - name: PAXOS_CLUSTER_NAME
           value: paxos
-        image: "paxos-node:0.8.0"
+        image: "paxos-node:0.9.0"
         imagePullPolicy: IfNotPresent
         livenessProbe:
           failureThreshold: 3
@@ -615,7 +615,7 @@ spec:
         paxos.dev/cluster: paxos
         paxos.dev/role: acceptor
         paxos.dev/node: acceptor2
-        paxos.dev/version: "0.8.0"
+        paxos.dev/version: "0.9.0"
     spec:
       affinity:
         podAntiAffinity:
@@ -682,7 +682,7 @@ spec:
           value: text
         - name: PAXOS_CLUSTER_NAME
           value: paxos
-        image: "paxos-node:0.8.0"
+        image: "paxos-node:0.9.0"
         imagePullPolicy: IfNotPresent
         livenessProbe:
           failureThreshold: 3
@@ -802,7 +802,7 @@ spec:
         paxos.dev/cluster: paxos
         paxos.dev/role: acceptor
         paxos.dev/node: acceptor3
-        paxos.dev/version: "0.8.0"
+        paxos.dev/version: "0.9.0"
     spec:
       affinity:
         podAntiAffinity:
@@ -869,7 +869,7 @@ spec:
           value: text
         - name: PAXOS_CLUSTER_NAME
           value: paxos
-        image: "paxos-node:0.8.0"
+        image: "paxos-node:0.9.0"
         imagePullPolicy: IfNotPresent
         livenessProbe:
           failureThreshold: 3
@@ -988,7 +988,7 @@ spec:
         app.kubernetes.io/component: proposer
         paxos.dev/cluster: paxos
         paxos.dev/role: proposer
-        paxos.dev/version: "0.8.0"
+        paxos.dev/version: "0.9.0"
     spec:
       automountServiceAccountToken: false
       containers:
@@ -1048,7 +1048,7 @@ spec:
           value: text
         - name: PAXOS_CLUSTER_NAME
           value: paxos
-        image: "paxos-node:0.8.0"
+        image: "paxos-node:0.9.0"
         imagePullPolicy: IfNotPresent
         livenessProbe:
           failureThreshold: 3
@@ -1170,7 +1170,7 @@ spec:
         app.kubernetes.io/component: learner
         paxos.dev/cluster: paxos
         paxos.dev/role: learner
-        paxos.dev/version: "0.8.0"
+        paxos.dev/version: "0.9.0"
     spec:
       automountServiceAccountToken: false
       containers:
@@ -1232,7 +1232,7 @@ spec:
           value: text
         - name: PAXOS_CLUSTER_NAME
           value: paxos
-        image: "paxos-node:0.8.0"
+        image: "paxos-node:0.9.0"
         imagePullPolicy: IfNotPresent
         livenessProbe:
           failureThreshold: 3
@@ -1365,7 +1365,7 @@ spec:
         app.kubernetes.io/component: client
         paxos.dev/cluster: paxos
         paxos.dev/role: client
-        paxos.dev/version: "0.8.0"
+        paxos.dev/version: "0.9.0"
     spec:
       automountServiceAccountToken: false
       containers:
@@ -1430,7 +1430,7 @@ spec:
           value: text
         - name: PAXOS_CLUSTER_NAME
           value: paxos
-        image: "paxos-node:0.8.0"
+        image: "paxos-node:0.9.0"
         imagePullPolicy: IfNotPresent
         lifecycle:
           preStop:

@@ -428,7 +428,7 @@ spec:
         paxos.dev/cluster: minimal
         paxos.dev/role: acceptor
         paxos.dev/node: acceptor1
-        paxos.dev/version: "0.8.0"
+        paxos.dev/version: "0.9.0"
     spec:
       affinity:
         podAntiAffinity:
@@ -495,7 +495,7 @@ spec:
           value: text
         - name: PAXOS_CLUSTER_NAME
           value: minimal
-        image: "paxos-node:0.8.0"
+        image: "paxos-node:0.9.0"
         imagePullPolicy: IfNotPresent
         livenessProbe:
           failureThreshold: 3
@@ -613,7 +613,7 @@ spec:
         paxos.dev/cluster: minimal
         paxos.dev/role: acceptor
         paxos.dev/node: acceptor2
-        paxos.dev/version: "0.8.0"
+        paxos.dev/version: "0.9.0"
     spec:
       affinity:
         podAntiAffinity:
@@ -680,7 +680,7 @@ spec:
           value: text
         - name: PAXOS_CLUSTER_NAME
           value: minimal
-        image: "paxos-node:0.8.0"
+        image: "paxos-node:0.9.0"
         imagePullPolicy: IfNotPresent
         livenessProbe:
           failureThreshold: 3
@@ -798,7 +798,7 @@ spec:
         paxos.dev/cluster: minimal
         paxos.dev/role: acceptor
         paxos.dev/node: acceptor3
-        paxos.dev/version: "0.8.0"
+        paxos.dev/version: "0.9.0"
     spec:
       affinity:
         podAntiAffinity:
@@ -865,7 +865,7 @@ spec:
           value: text
         - name: PAXOS_CLUSTER_NAME
           value: minimal
-        image: "paxos-node:0.8.0"
+        image: "paxos-node:0.9.0"
         imagePullPolicy: IfNotPresent
         livenessProbe:
           failureThreshold: 3
@@ -982,7 +982,7 @@ spec:
         app.kubernetes.io/component: proposer
         paxos.dev/cluster: minimal
         paxos.dev/role: proposer
-        paxos.dev/version: "0.8.0"
+        paxos.dev/version: "0.9.0"
     spec:
       automountServiceAccountToken: false
       containers:
@@ -1042,7 +1042,7 @@ spec:
           value: text
         - name: PAXOS_CLUSTER_NAME
           value: minimal
-        image: "paxos-node:0.8.0"
+        image: "paxos-node:0.9.0"
         imagePullPolicy: IfNotPresent
         livenessProbe:
           failureThreshold: 3
@@ -1162,7 +1162,7 @@ spec:
         app.kubernetes.io/component: learner
         paxos.dev/cluster: minimal
         paxos.dev/role: learner
-        paxos.dev/version: "0.8.0"
+        paxos.dev/version: "0.9.0"
     spec:
       automountServiceAccountToken: false
       containers:
@@ -1224,7 +1224,7 @@ spec:
           value: text
         - name: PAXOS_CLUSTER_NAME
           value: minimal
-        image: "paxos-node:0.8.0"
+        image: "paxos-node:0.9.0"
         imagePullPolicy: IfNotPresent
         livenessProbe:
           failureThreshold: 3
@@ -1355,7 +1355,7 @@ spec:
         app.kubernetes.io/component: client
         paxos.dev/cluster: minimal
         paxos.dev/role: client
-        paxos.dev/version: "0.8.0"
+        paxos.dev/version: "0.9.0"
     spec:
       automountServiceAccountToken: false
       containers:
@@ -1420,7 +1420,7 @@ spec:
           value: text
         - name: PAXOS_CLUSTER_NAME
           value: minimal
-        image: "paxos-node:0.8.0"
+        image: "paxos-node:0.9.0"
         imagePullPolicy: IfNotPresent
         lifecycle:
           preStop:

@@ -3,7 +3,7 @@
 version: "3.8"
 services:
   proposer1:
-    image: "paxos-node:0.8.0"
+    image: "paxos-node:0.9.0"
     hostname: proposer1
     command:
     - "--name"
@@ -53,7 +53,7 @@ services:
       paxos.dev/cluster: minimal
       paxos.dev/role: proposer
       paxos.dev/node: proposer1
-      paxos.dev/version: "0.8.0"
+      paxos.dev/version: "0.9.0"
     deploy:
       mode: replicated
       replicas: 1
@@ -62,7 +62,7 @@ services:
         paxos.dev/cluster: minimal
         paxos.dev/role: proposer
         paxos.dev/node: proposer1
-        paxos.dev/version: "0.8.0"
+        paxos.dev/version: "0.9.0"
       resources:
         reservations:
           cpus: "0.1"
@@ -81,7 +81,7 @@ services:
         failure_action: pause
         monitor: "30s"
   proposer2:
-    image: "paxos-node:0.8.0"
+    image: "paxos-node:0.9.0"
     hostname: proposer2
     command:
     - "--name"
@@ -131,7 +131,7 @@ services:
       paxos.dev/cluster: minimal
       paxos.dev/role: proposer
       paxos.dev/node: proposer2
-      paxos.dev/version: "0.8.0"
+      paxos.dev/version: "0.9.0"
     deploy:
       mode: replicated
       replicas: 1
@@ -140,7 +140,7 @@ services:
         paxos.dev/cluster: minimal
         paxos.dev/role: proposer
         paxos.dev/node: proposer2
-        paxos.dev/version: "0.8.0"
+        paxos.dev/version: "0.9.0"
       resources:
         reservations:
           cpus: "0.1"
@@ -159,7 +159,7 @@ services:
         failure_action: pause
         monitor: "30s"
   acceptor1:
-    image: "paxos-node:0.8.0"
+    image: "paxos-node:0.9.0"
     hostname: acceptor1
     command:
     - "--name"
@@ -214,7 +214,7 @@ services:
       paxos.dev/cluster: minimal
       paxos.dev/role: acceptor
       paxos.dev/node: acceptor1
-      paxos.dev/version: "0.8.0"
+      paxos.dev/version: "0.9.0"
     deploy:
       mode: replicated
       replicas: 1
@@ -223,7 +223,7 @@ services:
         paxos.dev/cluster: minimal
         paxos.dev/role: acceptor
         paxos.dev/node: acceptor1
-        paxos.dev/version: "0.8.0"
+        paxos.dev/version: "0.9.0"
       placement:
         constraints:
         - "node.labels.minimal.acceptor1 == true"
@@ -245,7 +245,7 @@ services:
         failure_action: pause
         monitor: "30s"
   acceptor2:
-    image: "paxos-node:0.8.0"
+    image: "paxos-node:0.9.0"
     hostname: acceptor2
     command:
     - "--name"
@@ -300,7 +300,7 @@ services:
       paxos.dev/cluster: minimal
       paxos.dev/role: acceptor
       paxos.dev/node: acceptor2
-      paxos.dev/version: "0.8.0"
+      paxos.dev/version: "0.9.0"
     deploy:
       mode: replicated
       replicas: 1
@@ -309,7 +309,7 @@ services:
         paxos.dev/cluster: minimal
         paxos.dev/role: acceptor
         paxos.dev/node: acceptor2
-        paxos.dev/version: "0.8.0"
+        paxos.dev/version: "0.9.0"
       placement:
         constraints:
         - "node.labels.minimal.acceptor2 == true"
@@ -331,7 +331,7 @@ services:
         failure_action: pause
         monitor: "30s"
   acceptor3:
-    image: "paxos-node:0.8.0"
+    image: "paxos-node:0.9.0"
     hostname: acceptor3
     command:
     - "--name"
@@ -386,7 +386,7 @@ services:
       paxos.dev/cluster: minimal
       paxos.dev/role: acceptor
       paxos.dev/node: acceptor3
-      paxos.dev/version: "0.8.0"
+      paxos.dev/version: "0.9.0"
     deploy:
       mode: replicated
       replicas: 1
@@ -395,7 +395,7 @@ services:
         paxos.dev/cluster: minimal
         paxos.dev/role: acceptor
         paxos.dev/node: acceptor3
-        paxos.dev/version: "0.8.0"
+        paxos.dev/version: "0.9.0"
       placement:
         constraints:
         - "node.labels.minimal.acceptor3 == true"
@@ -417,7 +417,7 @@ services:
         failure_action: pause
         monitor: "30s"
   learner1:
-    image: "paxos-node:0.8.0"
+    image: "paxos-node:0.9.0"
     hostname: learner1
     command:
     - "--name"
@@ -472,7 +472,7 @@ services:
       paxos.dev/cluster: minimal
       paxos.dev/role: learner
       paxos.dev/node: learner1
-      paxos.dev/version: "0.8.0"
+      paxos.dev/version: "0.9.0"
     deploy:
       mode: replicated
       replicas: 1
@@ -481,7 +481,7 @@ services:
         paxos.dev/cluster: minimal
         paxos.dev/role: learner
         paxos.dev/node: learner1
-        paxos.dev/version: "0.8.0"
+        paxos.dev/version: "0.9.0"
       placement:
         constraints:
         - "node.labels.minimal.learner1 == true"
@@ -503,7 +503,7 @@ services:
         failure_action: pause
         monitor: "30s"
   learner2:
-    image: "paxos-node:0.8.0"
+    image: "paxos-node:0.9.0"
     hostname: learner2
     command:
     - "--name"
@@ -558,7 +558,7 @@ services:
       paxos.dev/cluster: minimal
       paxos.dev/role: learner
       paxos.dev/node: learner2
-      paxos.dev/version: "0.8.0"
+      paxos.dev/version: "0.9.0"
     deploy:
       mode: replicated
       replicas: 1
@@ -567,7 +567,7 @@ services:
         paxos.dev/cluster: minimal
         paxos.dev/role: learner
         paxos.dev/node: learner2
-        paxos.dev/version: "0.8.0"
+        paxos.dev/version: "0.9.0"
       placement:
         constraints:
         - "node.labels.minimal.learner2 == true"
@@ -589,7 +589,7 @@ services:
         failure_action: pause
         monitor: "30s"
   client1:
-    image: "paxos-node:0.8.0"
+    image: "paxos-node:0.9.0"
     hostname: client1
     command:
     - "--name"
@@ -642,7 +642,7 @@ services:
       paxos.dev/cluster: minimal
       paxos.dev/role: client
       paxos.dev/node: client1
-      paxos.dev/version: "0.8.0"
+      paxos.dev/version: "0.9.0"
     deploy:
       mode: replicated
       replicas: 1
@@ -651,7 +651,7 @@ services:
         paxos.dev/cluster: minimal
         paxos.dev/role: client
         paxos.dev/node: client1
-        paxos.dev/version: "0.8.0"
+        paxos.dev/version: "0.9.0"
       resources:
         reservations:
           cpus: "0.1"
@@ -670,7 +670,7 @@ services:
         failure_action: pause
         monitor: "30s"
   client2:
-    image: "paxos-node:0.8.0"
+    image: "paxos-node:0.9.0"
     hostname: client2
     command:
     - "--name"
@@ -723,7 +723,7 @@ services:
       paxos.dev/cluster: minimal
       paxos.dev/role: client
       paxos.dev/node: client2
-      paxos.dev/version: "0.8.0"
+      paxos.dev/version: "0.9.0"
     deploy:
       mode: replicated
       replicas: 1
@@ -732,7 +732,7 @@ services:
         paxos.dev/cluster: minimal
         paxos.dev/role: client
         paxos.dev/node: client2
-        paxos.dev/version: "0.8.0"
+        paxos.dev/version: "0.9.0"
       resources:
         reservations:
           cpus: "0.1"
