@@ -8,7 +8,7 @@ readonly USAGE='Usage: ./test.sh [--install] [--strict] [--long] [--continue] [-
 Without a tier it runs text and quick, which need only the .NET SDK. It stops after the first tier that fails.
   text              linters, the limits of the code, and the links of the manual; builds nothing
   quick             a build, the tests within one process, simulated clusters, and real nodes under kills
-  slow              the tests within one process that take seconds each, and the C# API of the releases; needs only the SDK
+  slow              the tests within one process that take seconds each; needs only the SDK
   core              what the gate runs of the tiers below: releases, processes, the API of etcd, one story on kubelets and one on Swarm
   node              real processes, disks, memory limits and networks; the web page in a browser; chaos; a rolling upgrade
   etcd              the same requests and commands to a real etcd and to this store; the samples, the README and the tutorial

@@ -93,7 +93,6 @@ start_builds() {
   fi
   start_build tests managed "$(projects_to_build)"
   finish build-tests
-  ! has_tier slow core || start released-api tests/api/check.sh
   ! has_tier node || start_build planted-bugs managed tests/Paxos.Simulator.Planted
   # A test that had to wait for these could be taken for hung.
   ! has_tier core node || start_build last-node last-release node

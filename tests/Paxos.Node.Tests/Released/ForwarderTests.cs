@@ -17,7 +17,7 @@ using Paxos.Protocol.Store;
 
 namespace Paxos.Node.Tests.Released;
 
-/// <summary>ApiCompat shows that the obsolete members exist, and these tests that they work.</summary>
+/// <summary>The obsolete members give the results of their successors.</summary>
 public sealed class ForwarderTests : IDisposable
 {
     private readonly MemoryObjects objects = new();
