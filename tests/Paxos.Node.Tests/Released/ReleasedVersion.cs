@@ -3,8 +3,9 @@ using Paxos.Processes;
 namespace Paxos.Node.Tests.Released;
 
 /// <summary>
-/// The versions that users have, each with a folder beside this file: <c>interface.txt</c> has what it offered, <c>data.tar.gz</c> what
-/// its nodes wrote, and <c>data.txt</c> what was stored. <c>PAXOS_RELEASE=0.3.0</c> writes those of a version that is about to be released.
+/// The versions that users have, each with a folder beside this file: <c>data.tar.gz</c> has what its nodes wrote, <c>data.txt</c> what
+/// was stored, and the last one's <c>interface.txt</c> what it offered. <c>PAXOS_RELEASE=0.3.0</c> writes those of a version that is about
+/// to be released.
 /// </summary>
 internal static class ReleasedVersion
 {

@@ -46,7 +46,6 @@ public sealed class ReplicaUpgradeTests(ITestOutputHelper output) : IDisposable
             }
         }
 
-        await standby.UntilClusterVersionAsync("0.7");
         await standby.UntilAsync("gossip has every upgrade", async () => await ListVersionsAsync(standby) is [_]);
         await RunAsync(standby, "replica", "fence", "--yes");
         await standby.UntilClusterVersionAsync("0.8");

@@ -15,6 +15,7 @@ namespace Paxos.Node.Tests.Released;
 public sealed class RollingUpgradeTests(ITestOutputHelper output)
 {
     private const string LastWithoutValueFiles = "0.4.0";
+    private const string LastWithoutClusterVersion = "0.7.0";
 
     [Fact]
     public async Task An_upgrade_from_the_last_release_fails_no_call_and_can_be_undone()
@@ -45,7 +46,7 @@ public sealed class RollingUpgradeTests(ITestOutputHelper output)
         {
             await RollBesideLoadAsync(cluster, name, cluster.Clients[nodes.Contains("client1") ? 1 : 0], program, nodes);
             points.Add(await MarkPointInTimeAsync(cluster));
-            await cluster.UntilClusterVersionAsync("0.7");
+            await cluster.UntilClusterVersionAsync("0.8");
         }
 
         output.WriteLine($"{await leases.AssertHeldAsync(cluster.Clients[0])} renewals were acknowledged.");
@@ -60,11 +61,11 @@ public sealed class RollingUpgradeTests(ITestOutputHelper output)
         }
     }
 
-    [Fact]
+    [LongFact]
     [Trait("Rule", "U3")]
-    public async Task The_last_release_stops_at_the_folders_of_a_new_cluster_and_leaves_them_whole()
+    public async Task A_release_below_the_cluster_version_stops_at_the_folders_and_leaves_them_whole()
     {
-        var last = await Releases.BuildNodeAsync(Releases.Last);
+        var older = await Releases.BuildNodeAsync(LastWithoutClusterVersion);
         await using var cluster = new ProcessCluster(NodeUnderTest.Path, new ClusterShape(), "journalSegmentMebibytes: 4");
         cluster.StartMissing();
         await cluster.UntilReadyAsync();
@@ -75,7 +76,7 @@ public sealed class RollingUpgradeTests(ITestOutputHelper output)
         {
             await node.StopAsync();
             var before = HashFiles(node);
-            node.Program = last;
+            node.Program = older;
             node.Start();
 
             Assert.Equal(2, await node.UntilEndedAsync());
