@@ -1,4 +1,5 @@
 using System.Text;
+using Paxos.Api.Files;
 using Paxos.Api.Text;
 using Paxos.Cli.Failures;
 
@@ -66,13 +67,15 @@ internal sealed class SecretFile(string source, string text)
 
                 using var file = new FileStream(path + suffix, options);
                 file.Write(Encoding.UTF8.GetBytes(text));
-                file.Flush(flushToDisk: true);
+                file.Sync();
             }
 
             foreach (var (path, _) in files)
             {
                 File.Move(path + suffix, path, overwrite: true);
             }
+
+            files.Select(file => file.Path).DistinctBy(Path.GetDirectoryName).ToList().ForEach(DiskSync.SyncName);
         }
         finally
         {

@@ -1,6 +1,7 @@
 using System.CommandLine;
 using System.Diagnostics;
 using System.Text.Json.Nodes;
+using Paxos.Api.Files;
 using Paxos.Backup.Etcd;
 using Paxos.Backup.Format;
 using Paxos.Backup.Reading;
@@ -143,10 +144,11 @@ internal static class RestoreCommands
                     progress.Update();
                 }
 
-                output.Flush(flushToDisk: true);
+                output.Sync();
             }
 
             File.Move(partialPath, path);
+            DiskSync.SyncName(path);
         }
         finally
         {

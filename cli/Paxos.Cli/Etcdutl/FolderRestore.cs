@@ -1,6 +1,7 @@
 using System.CommandLine;
 using System.Text;
 using Paxos.Api.Backups;
+using Paxos.Api.Files;
 using Paxos.Backup.Etcd;
 using Paxos.Backup.Storage;
 using Paxos.Cli.CommandLine;
@@ -71,8 +72,8 @@ internal sealed class FolderRestore
         await using var target = SnapshotSave.CreatePrivate(path);
         source.Position = 0;
         await source.CopyToAsync(target, cancellationToken);
-        target.Flush(flushToDisk: true);
-        FolderStore.SyncFolder(Path.GetDirectoryName(path)!);
+        target.Sync();
+        DiskSync.SyncName(path);
     }
 
     private string ReadFolder(ParseResult parsed)

@@ -1,10 +1,9 @@
-using System.Runtime.InteropServices;
-using Microsoft.Win32.SafeHandles;
+using Paxos.Api.Files;
 
 namespace Paxos.Backup.Storage;
 
 /// <summary>An object store in a folder, with files that only their owner can read. Several processes may write to it at once.</summary>
-public sealed partial class FolderStore(string root) : IObjectStore
+public sealed class FolderStore(string root) : IObjectStore
 {
     private const UnixFileMode OwnerOnly = UnixFileMode.UserRead | UnixFileMode.UserWrite;
     private const string TemporaryFolderName = ".unfinished";
@@ -34,11 +33,11 @@ public sealed partial class FolderStore(string root) : IObjectStore
             using (var file = new FileStream(temporaryFile, options))
             {
                 file.Write(content);
-                file.Flush(flushToDisk: true);
+                file.Sync();
             }
 
             File.Move(temporaryFile, path, overwrite: true);
-            SyncFolder(folder);
+            DiskSync.SyncFolder(folder);
         }
         finally
         {
@@ -110,21 +109,10 @@ public sealed partial class FolderStore(string root) : IObjectStore
         {
             var parent = CreateFolder(Path.GetDirectoryName(path)!);
             Directory.CreateDirectory(path);
-            SyncFolder(parent);
+            DiskSync.SyncFolder(parent);
         }
 
         return path;
-    }
-
-    // .NET cannot open a directory. Some network file systems cannot sync one, but make names durable on their own.
-    internal static void SyncFolder(string path)
-    {
-        const int CloseOnExec = 0x80000;
-        if (OperatingSystem.IsLinux() && Open(path, CloseOnExec) is >= 0 and var descriptor)
-        {
-            using var folder = new SafeFileHandle(descriptor, ownsHandle: true);
-            RandomAccess.FlushToDisk(folder);
-        }
     }
 
     private string[] ReadPage(string folder, string after, int pageSize) => WrapIoErrors("listed", folder, path =>
@@ -161,9 +149,6 @@ public sealed partial class FolderStore(string root) : IObjectStore
                 $"{Path.Combine(root, name)} cannot be {action}: {failure.Message.TrimEnd('.')}. {Advise(failure)}", failure);
         }
     }
-
-    [LibraryImport("libc", EntryPoint = "open", StringMarshalling = StringMarshalling.Utf8)]
-    private static partial int Open(string path, int flags);
 }
 
 /// <summary>The size limit of archive objects. Learners write nothing larger, so nothing larger is read into memory.</summary>

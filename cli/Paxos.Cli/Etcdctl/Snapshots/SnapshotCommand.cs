@@ -1,5 +1,6 @@
 using System.CommandLine;
 using Grpc.Core;
+using Paxos.Api.Files;
 using Paxos.Cli.CommandLine;
 using Paxos.Cli.Commands;
 using Paxos.Cli.Connections;
@@ -47,6 +48,7 @@ internal static class SnapshotSave
             var bytes = await context.RunAsync(
                 Effect.None, (channel, _) => FetchAsync(channel, open, partPath, progress, cancellationToken), cancellationToken);
             File.Move(partPath, path, overwrite: true);
+            DiskSync.SyncName(path);
             progress?.Show($"{GoText.Size(bytes)} saved");
         }
         catch (Exception exception) when (exception is IOException or UnauthorizedAccessException)
@@ -83,7 +85,7 @@ internal static class SnapshotSave
             progress?.Show($"{GoText.Size(output.Length)} so far");
         }
 
-        output.Flush(flushToDisk: true);
+        output.Sync();
         return SavedSnapshot.IsComplete(output)
             ? output.Length
             : throw new RpcException(new Status(StatusCode.DataLoss, "the snapshot's hash does not match the data received"));

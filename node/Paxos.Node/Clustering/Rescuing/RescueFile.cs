@@ -1,4 +1,5 @@
 using Grpc.Core;
+using Paxos.Api.Files;
 using Paxos.Node.Disk.Linux;
 using Paxos.Node.Protos.Etcd;
 using Paxos.Node.Settings;
@@ -45,7 +46,7 @@ internal sealed class RescueFile(NodeOptions options) : IStatusContributor
             }
 
             var revision = await export(new FileTarget(file));
-            file.Flush(flushToDisk: true);
+            file.Sync();
             File.Move(partPath, $"{folder}/{Name}", overwrite: true);
             LinuxDisk.SyncFolder(folder);
             return revision;

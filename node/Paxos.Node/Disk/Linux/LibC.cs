@@ -3,10 +3,7 @@ using Microsoft.Win32.SafeHandles;
 
 namespace Paxos.Node.Disk.Linux;
 
-/// <summary>
-/// The C library's calls that the disk needs. .NET's own flush is not used: it treats EROFS, EINVAL and ENOTSUP as success, and ext4
-/// returns EROFS when an aborted journal made the file system read-only.
-/// </summary>
+/// <summary>The C library's calls that the disk needs.</summary>
 /// <remarks>Flag values are those that x86-64 and arm64 share.</remarks>
 internal static partial class LibC
 {
@@ -70,14 +67,6 @@ internal static partial class LibC
     [LibraryImport("libc", EntryPoint = "pwrite", SetLastError = true)]
     public static partial nint Write(SafeFileHandle file, ref byte buffer, nuint count, long offset);
 
-    /// <summary><c>fdatasync(2)</c>: 0, or -1.</summary>
-    [LibraryImport("libc", EntryPoint = "fdatasync", SetLastError = true)]
-    public static partial int SyncData(SafeFileHandle file);
-
-    /// <summary><c>fsync(2)</c>: 0, or -1.</summary>
-    [LibraryImport("libc", EntryPoint = "fsync", SetLastError = true)]
-    public static partial int Sync(SafeFileHandle file);
-
     /// <summary><c>sync_file_range(2)</c>: 0, or -1. A length of 0 reaches to the file's end.</summary>
     [LibraryImport("libc", EntryPoint = "sync_file_range")]
     public static partial int SyncRange(SafeFileHandle file, long offset, long length, uint flags);
@@ -123,11 +112,10 @@ internal static partial class LibC
     public static partial void Exit(int status);
 
     /// <summary>The exception for the call that just failed on this thread.</summary>
-    public static DiskException Failure(string operation, string path)
-    {
-        var number = Marshal.GetLastPInvokeError();
-        return new DiskException(operation, path, (Errno)number, Marshal.GetPInvokeErrorMessage(number));
-    }
+    public static DiskException Failure(string operation, string path) => Failure(operation, path, Marshal.GetLastPInvokeError());
+
+    public static DiskException Failure(string operation, string path, int number) =>
+        new(operation, path, (Errno)number, Marshal.GetPInvokeErrorMessage(number));
 
     /// <summary>Throws for the call that just failed on this thread, unless a signal interrupted it before it did anything.</summary>
     public static void ThrowUnlessInterrupted(string operation, string path)

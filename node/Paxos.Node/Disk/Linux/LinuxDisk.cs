@@ -1,4 +1,5 @@
 using Microsoft.Win32.SafeHandles;
+using Paxos.Api.Files;
 
 namespace Paxos.Node.Disk.Linux;
 
@@ -110,12 +111,11 @@ internal sealed class LinuxDisk(string path, SafeFileHandle? folder = null, Spac
     /// <exception cref="DiskException">It cannot be opened.</exception>
     internal static LinuxDiskFile OpenFile(string file, int flags) => new(OpenHandle(file, flags), file);
 
-    // An interrupted call is not repeated: the second one might not report what the first one has failed to write.
     private static void Sync(SafeFileHandle handle, string folder)
     {
-        if (LibC.Sync(handle) != 0)
+        if (DiskSync.TrySync(handle, isDataOnly: false) is not 0 and var error)
         {
-            throw LibC.Failure("fsync", folder);
+            throw LibC.Failure("fsync", folder, error);
         }
     }
 

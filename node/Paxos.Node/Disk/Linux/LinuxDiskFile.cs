@@ -1,5 +1,6 @@
 using System.Runtime.InteropServices;
 using Microsoft.Win32.SafeHandles;
+using Paxos.Api.Files;
 
 namespace Paxos.Node.Disk.Linux;
 
@@ -88,11 +89,9 @@ internal sealed class LinuxDiskFile(SafeFileHandle handle, string path) : IDiskF
     public void Sync()
     {
         dirtyBytes = 0;
-
-        // An interrupted call is not repeated: the second one might not report what the first one has failed to write.
-        if (LibC.SyncData(handle) != 0)
+        if (DiskSync.TrySync(handle, isDataOnly: true) is not 0 and var error)
         {
-            throw LibC.Failure("fdatasync", path);
+            throw LibC.Failure("fdatasync", path, error);
         }
     }
 

@@ -2,6 +2,8 @@ using System.Net;
 using System.Runtime.Versioning;
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
+using System.Text;
+using Paxos.Api.Files;
 using Paxos.Node.Settings;
 
 namespace Paxos.Node.Network.Tls;
@@ -54,12 +56,12 @@ internal static class SelfSignedPair
             {
                 Mode = FileMode.Create,
                 Access = FileAccess.Write,
-                Options = FileOptions.WriteThrough,
                 UnixCreateMode = OwnerOnly,
             };
-            using (var writer = new StreamWriter($"{file.Path}.new", fileOptions))
+            using (var written = new FileStream($"{file.Path}.new", fileOptions))
             {
-                writer.WriteLine(pem);
+                written.Write(Encoding.ASCII.GetBytes($"{pem}\n"));
+                written.Sync();
             }
 
             File.Move($"{file.Path}.new", file.Path, overwrite: true);

@@ -1,4 +1,5 @@
 using System.Text;
+using Paxos.Api.Files;
 
 namespace Paxos.Node.Settings.Etcd;
 
@@ -48,9 +49,10 @@ internal static class MembersFile
         using (var file = File.Create($"{path}.new"))
         {
             file.Write(Encoding.UTF8.GetBytes(text));
-            file.Flush(flushToDisk: true);
+            file.Sync();
         }
 
         File.Move($"{path}.new", path, overwrite: true);
+        DiskSync.SyncName(path);
     }
 }
