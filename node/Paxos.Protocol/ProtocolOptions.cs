@@ -4,7 +4,7 @@ namespace Paxos.Protocol;
 /// Every duration, size and bound of the roles, each with its reason. The timeouts are those for a local network and fast disks; the roles
 /// add what they measure (rule Q2 in protocol.md). Only some durations are offered as settings. Durations are in milliseconds.
 /// </summary>
-public sealed partial record ProtocolOptions
+public sealed record ProtocolOptions
 {
     /// <summary>
     /// The interval of the leader's heartbeats. A shorter one detects a dead leader sooner and costs more messages. Default 100, range 10
@@ -56,8 +56,14 @@ public sealed partial record ProtocolOptions
     /// <summary>Whether a blank acceptor only joins a formed cluster, and never forms one. Default false.</summary>
     public bool JoinOnly { get; init; }
 
-    /// <summary>Whether a restore source, such as a backup, is configured. The learner then never serves a blank store.</summary>
-    public bool HasRestoreSource { get; init; }
+    /// <summary>What a learner has its host read before it serves a blank store.</summary>
+    public Lifecycle.StartReading StartReading { get; init; }
+
+    /// <summary>
+    /// Blank acceptors form a cluster without having heard from a learner only after this time. Default 5,000: longer than a learner that
+    /// runs needs to notice that they are back.
+    /// </summary>
+    public int LearnerWaitMilliseconds { get; init; } = 5_000;
 
     /// <summary>
     /// A learner that applies nothing new reports its progress to the leader at this interval, and so does the leader to idle learners.

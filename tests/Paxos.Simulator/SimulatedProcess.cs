@@ -133,7 +133,7 @@ internal sealed class SimulatedProcess
             Seeds,
             PinnedClusterId: 0,
             Membership,
-            DrawCache() with { JoinOnly = isJoinOnly, HasRestoreSource = world.Origins.ContainsKey(Name) })
+            DrawCache() with { JoinOnly = isJoinOnly, StartReading = world.Origins.ContainsKey(Name) ? world.StartReading : default })
         {
             ValueFiles = Values,
             Links = world.Network.ThinLinks?.StatusOf(this) ?? UnmeasuredLinks.Instance,

@@ -68,6 +68,9 @@ internal sealed class World
     /// <summary>For the processes that have a state to begin from, what their host answers to a learner's request.</summary>
     public Dictionary<string, Func<LoadOrigin, Message>> Origins { get; } = [];
 
+    /// <summary>What the hosts in <see cref="Origins"/> read.</summary>
+    public Protocol.Lifecycle.StartReading StartReading { get; set; } = Protocol.Lifecycle.StartReading.RestoreSource;
+
     /// <summary>Selects messages that are lost, even within a process; null for none.</summary>
     public Func<Envelope, bool>? Swallows { get; set; }
 

@@ -11,26 +11,12 @@ namespace Paxos.Backup.Origins;
 /// <summary>Reads from open archives what <see cref="StartRule"/> needs to know, and loads the state that it allows.</summary>
 internal static class ArchiveStart
 {
-    private const int HistoriesNamedMax = 3;
-
-    /// <summary>For a cluster whose restore source is empty.</summary>
-    /// <param name="own">The archive to which the cluster will write.</param>
-    /// <exception cref="BackupException">The cluster must not start blank, or its archive cannot be listed.</exception>
-    public static void CheckBlank(string restoreUrl, Archive own, ulong clusterId)
-    {
-        var others = new HistoryCatalog(own).All
-            .Where(history => history.Id.ClusterId != clusterId && history is { Bases.Count: > 0, IsAbandoned: false }).ToList();
-        var facts = new StartFacts(RestoreSetting.OrBlank, Archive: ArchiveFinding.Empty, HasOtherBackups: others.Count > 0);
-        if (StartRule.Decide(facts) is not StartDecision.Blank and var decision)
-        {
-            var newest = others.OrderByDescending(history => history.LastWrite).Take(HistoriesNamedMax);
-            throw new StartWaitException(
-                decision,
-                $"The restore source {restoreUrl} is empty, but this cluster's archive {own.Url} has backups of "
-                + $"{string.Join(", and ", newest.Select(history => history.Describe()))}. To restore them, make that archive the restore "
-                + "source. To start with an empty store, give the cluster an archive of its own.");
-        }
-    }
+    /// <summary>Whether the settings for automatic recovery find nothing to restore: no history, or only abandoned ones.</summary>
+    /// <inheritdoc cref="EmptyArchive.IsEmpty" path="/exception"/>
+    public static bool HasNothing(Archive archive, ArchiveLocation location, ulong clusterId) =>
+        EmptyArchive.IsEmpty(archive, location, clusterId)
+        || (new HistoryCatalog(archive).All.Where(it => it.Id.ClusterId != clusterId).ToList() is var others
+            && HistoryCatalog.FindCurrent(others) is [{ IsAbandoned: true, Bases.Count: > 0 }, ..]);
 
     /// <exception cref="BackupException">The archive has no such state, or the cluster must not start from it.</exception>
     public static (KeyValueStore Store, Origin Origin) Load(
@@ -65,4 +51,7 @@ internal static class ArchiveStart
 internal sealed class StartWaitException(StartDecision decision, string message) : BackupException(message)
 {
     public StartDecision Decision => decision;
+
+    /// <summary>The state that was loaded and refused; null if there is none.</summary>
+    public Origin? Refused { get; init; }
 }

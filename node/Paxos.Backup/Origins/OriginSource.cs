@@ -28,9 +28,6 @@ public sealed record OriginSource(ArchiveAccess Access, RestorePoint Point, long
     /// <summary>Whether starting without a restore is acceptable. It is not if <see cref="Point"/> names a recovery point.</summary>
     public bool IsOptional => AllowsEmpty && Point == new RestorePoint();
 
-    /// <summary>The archive to which the new cluster will write; null if it has none.</summary>
-    internal ArchiveAccess? OwnArchive { get; init; }
-
     /// <summary>Whether the owner has given no <see cref="Bump"/>, so that the clock gives the revision.</summary>
     internal bool JumpsByClock { get; init; }
 
@@ -84,12 +81,6 @@ public sealed record OriginSource(ArchiveAccess Access, RestorePoint Point, long
 
         if (IsOptional && !isFile && agreed is null && IsEmpty())
         {
-            if (OwnArchive is not null && OwnArchive.Location != Access.Location)
-            {
-                using var own = OwnArchive.Open(readVariable, cancellationToken);
-                ArchiveStart.CheckBlank($"{Access.Location}", own, request.ClusterId);
-            }
-
             return OriginLoaded.CreateEmpty();
         }
 
@@ -102,7 +93,7 @@ public sealed record OriginSource(ArchiveAccess Access, RestorePoint Point, long
         bool IsEmpty()
         {
             using var archive = Access.Open(readVariable, cancellationToken);
-            return EmptyArchive.IsEmpty(archive, Access.Location, request.ClusterId);
+            return ArchiveStart.HasNothing(archive, Access.Location, request.ClusterId);
         }
 
         (KeyValueStore, Origin) LoadArchive()
@@ -113,6 +104,8 @@ public sealed record OriginSource(ArchiveAccess Access, RestorePoint Point, long
                 : ArchiveStart.Load(archive, this, request, DateTimeOffset.UtcNow, progress, warn);
         }
     }
+
+    public override string ToString() => $"{Access.Location}#{Point}".TrimEnd('#');
 
     internal long JumpFrom(long highest, DateTimeOffset now) =>
         JumpsByClock ? RevisionJump.Above(highest, now.ToUnixTimeMilliseconds()) : highest + Bump;

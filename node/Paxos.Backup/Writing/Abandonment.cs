@@ -23,9 +23,8 @@ internal static class Abandonment
         var refusal = remaining switch
         {
             _ when id == running => "it is the history of the running cluster. Name another one of 'paxosctl backup list'.",
-            [] => "no other current history has a backup, so automatic recovery would have nothing to restore. "
-                + "Start the cluster that replaces it, and wait for its first backup.",
             _ when isForced => null,
+            [] => "no other current history has a backup, so a new cluster would start with an empty store. Add --force if it should.",
             _ when remaining.TrueForAll(other => other.Id != running && other.LastWrite < history.LastWrite) =>
                 $"it has the archive's last write, of {Moment.Format(history.LastWrite!.Value)}, so it may be the one in use. "
                 + "Check the id with 'paxosctl backup list', and add --force if it is right.",

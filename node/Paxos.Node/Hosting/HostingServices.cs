@@ -29,7 +29,7 @@ internal static class HostingServices
 
     private static HostedRoles RecoverRoles(IServiceProvider provider)
     {
-        var factory = ActivatorUtilities.CreateInstance<RoleFactory>(provider, provider.GetRequiredService<RestoreLoader>().HasSource);
+        var factory = ActivatorUtilities.CreateInstance<RoleFactory>(provider, provider.GetRequiredService<RestoreLoader>().Reading);
         factory.Links = provider.GetRequiredService<ILinkStatus>();
         var roles = factory.Create(provider.GetRequiredService<MessageRouter>(), provider.GetRequiredService<NodeFailure>().ExitForDisk);
 

@@ -11,6 +11,7 @@ using Paxos.Node.Telemetry.Metering;
 using Paxos.Protocol;
 using Paxos.Protocol.Gossip;
 using Paxos.Protocol.Gossip.Swim;
+using Paxos.Protocol.Lifecycle;
 using Paxos.Protocol.Links;
 using Paxos.Protocol.Log;
 using Paxos.Protocol.Messages;
@@ -25,7 +26,7 @@ internal sealed class RoleFactory
     private readonly NodeOptions options;
     private readonly TimeProvider timeProvider;
     private readonly Func<string, DiskStallMonitor> createStallMonitor;
-    private readonly bool hasRestoreSource;
+    private readonly StartReading startReading;
     private readonly Membership membership;
     private readonly NodeMeters meters;
     private readonly LocalRoles localRoles = new();
@@ -39,14 +40,14 @@ internal sealed class RoleFactory
     /// <param name="diskLogger">Gets the lines about slow disks.</param>
     public RoleFactory(
         NodeOptions options,
-        bool hasRestoreSource,
+        StartReading startReading,
         NodeMeters meters,
         TimeProvider timeProvider,
         LogThrottle throttle,
         ILogger<DiskStallMonitor> diskLogger)
     {
         this.options = options;
-        this.hasRestoreSource = hasRestoreSource;
+        this.startReading = startReading;
         this.meters = meters;
         this.timeProvider = timeProvider;
         createStallMonitor = folder => new DiskStallMonitor(folder, timeProvider, throttle, diskLogger);
@@ -133,7 +134,7 @@ internal sealed class RoleFactory
         {
             throw new DataFolderException(
                 $"The data folder {path} is damaged: {damage} "
-                + "Empty it and restart the node: a learner fetches everything from the other nodes again.");
+                + "Move it aside and restart the node, which then fetches the store from another learner. Keep it until that is done.");
         }
 
         var valueFolder = role == Role.Learner ? new ValueFolder(disk!.SharedFiles) : null;
@@ -186,7 +187,7 @@ internal sealed class RoleFactory
             [.. options.Acceptors.Select(acceptor => acceptor.Name)],
             options.ClusterId,
             membership,
-            options.Memory.ApplyTo(options.Protocol) with { HasRestoreSource = hasRestoreSource })
+            options.Memory.ApplyTo(options.Protocol) with { StartReading = startReading })
         {
             LocalRoles = localRoles,
             Links = Links,

@@ -156,7 +156,6 @@ internal static class ArchiveSettings
         return new OriginSource(access, point, settings.Number(Bump))
         {
             AllowsEmpty = settings.Text(RestoreAllowEmpty) == "true",
-            OwnArchive = BindAccess(settings),
             JumpsByClock = !settings.Has(Bump),
         };
     }

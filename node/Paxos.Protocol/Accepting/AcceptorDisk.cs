@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using Paxos.Protocol.Lifecycle;
 using Paxos.Protocol.Log;
 using Paxos.Protocol.Messages;
 using Paxos.Protocol.Nodes;
@@ -17,7 +18,9 @@ public sealed class AcceptorDisk
     private readonly BaseNode node;
     private readonly ClusterFormation formation;
     private readonly RollbackDetection rollback;
+    private readonly FormerLearners formerLearners;
     private Instant nextIdentityRequest;
+    private string? reportedObstacle;
     private string reportedAwaitedNames = string.Empty;
 
     internal AcceptorDisk(BaseNode node)
@@ -26,6 +29,7 @@ public sealed class AcceptorDisk
         formation = new ClusterFormation(
             node.Context.Name, node.Context.InitialAcceptors, node.Context.PinnedClusterId, node.Options.JoinOnly);
         rollback = new RollbackDetection(node, formation);
+        formerLearners = new FormerLearners(node);
     }
 
     /// <summary>The disk's id and its state in cluster formation; null before the first tick.</summary>
@@ -68,6 +72,12 @@ public sealed class AcceptorDisk
 
     internal DiskId Id => formation.Disk;
 
+    /// <summary>Why a blank store must not start; null if this acceptor knows no reason.</summary>
+    internal StartDecision? StartWait =>
+        StartRule.Decide(new StartFacts(HasFormerLearner: FormerLearnersObstacle is not null)) is not StartDecision.Blank and var decision
+            ? decision
+            : null;
+
     internal string NotReadyReason
     {
         get
@@ -93,6 +103,11 @@ public sealed class AcceptorDisk
                 return AdmissionReason;
             }
 
+            if (Identity?.State == DiskState.Blank && StartWait is not null)
+            {
+                return $"forms no cluster, because {formerLearners.Obstacle}";
+            }
+
             if (formation.Contradiction is { } contradiction)
             {
                 return contradiction;
@@ -100,7 +115,7 @@ public sealed class AcceptorDisk
 
             if (!formation.IsActive)
             {
-                return $"waits for {string.Join(", ", formation.WaitsFor)}";
+                return $"waits for {(formation.WaitsFor is [_, ..] names ? string.Join(", ", names) : "a learner")}";
             }
 
             if (!IsConfirmed)
@@ -114,6 +129,10 @@ public sealed class AcceptorDisk
 
     // The disk was admitted and the configurations are known in memory, but its stored state is still Blank.
     private bool IsJoining => node.Configuration is not null && !formation.IsActive;
+
+    // A blank disk also hears the learners of a cluster that is intact, until another acceptor has told it of that cluster.
+    private string? FormerLearnersObstacle =>
+        formerLearners.Obstacle is { } obstacle && (formation.IsActive || (!IsForeign && formation.WaitsFor.Count == 0)) ? obstacle : null;
 
     private string AdmissionReason => formation.ForeignConfiguration switch
     {
@@ -183,6 +202,7 @@ public sealed class AcceptorDisk
             node.Report(new DiskStateChanged(DiskState.Blank, node.Context.FreshDisk, null));
         }
 
+        formerLearners.Tick();
         if (node.Configuration is null && node.Now.HasReached(nextIdentityRequest))
         {
             nextIdentityRequest = node.Now.Plus(node.Options.IdentityRequestMilliseconds);
@@ -191,6 +211,23 @@ public sealed class AcceptorDisk
         }
 
         rollback.Tick();
+    }
+
+    internal void OnLearnerHeard(string name, ulong clusterId)
+    {
+        formerLearners.Add(name, clusterId);
+        if (Identity?.State == DiskState.Blank && node.Configuration is null && QuarantineReason.Length == 0)
+        {
+            AdvanceFormation();
+        }
+
+        var obstacle = FormerLearnersObstacle;
+        if (obstacle is not null && obstacle != reportedObstacle)
+        {
+            node.Report(new FormerLearnersHeard(obstacle));
+        }
+
+        reportedObstacle = obstacle;
     }
 
     /// <returns>Whether this class handled the message.</returns>
@@ -222,7 +259,7 @@ public sealed class AcceptorDisk
     {
         if (Identity!.State != DiskState.Blank)
         {
-            return "it has recorded another cluster, so empty its data folder";
+            return "it has recorded another cluster, so move its data folder aside";
         }
 
         return cluster.Find(node.Id.Name) is null
@@ -308,7 +345,8 @@ public sealed class AcceptorDisk
 
     private void AdvanceFormation()
     {
-        while (formation.Advance() is { } identity)
+        var mustWait = Identity?.State == DiskState.Blank && (!formerLearners.HasListened || StartWait is not null);
+        while (!mustWait && formation.Advance() is { } identity)
         {
             node.Persist(identity);
             node.Report(new DiskStateChanged(identity.State, identity.Disk, identity.Configuration));

@@ -15,7 +15,7 @@ namespace Paxos.Protocol.Accepting;
 internal sealed class ClusterFormation(string name, IReadOnlyList<string> initialNames, ulong pinnedClusterId, bool joinOnly = false)
 {
     private const string Remedy =
-        "If none of the initial acceptors is active, nothing is stored yet: stop them all and empty their data folders, or restore them.";
+        "If none of the initial acceptors is active, they have stored nothing: start them all on new data folders, or restore them.";
 
     private readonly SortedDictionary<string, IdentityResponse> identities = new(StringComparer.Ordinal);
 
@@ -87,7 +87,7 @@ internal sealed class ClusterFormation(string name, IReadOnlyList<string> initia
         }
         else if (response.Disk == Identity.Disk || identities.Any(other => other.Key != from && other.Value.Disk == response.Disk))
         {
-            Contradiction ??= $"{from} has the same disk id {response.Disk} as another acceptor: its data folder is a copy. Empty it.";
+            Contradiction ??= $"{from} has the same disk id {response.Disk} as another acceptor: its data folder is a copy. Use a new one.";
         }
         else if (response.Configuration is { } recorded && Identity.State == DiskState.Blank && !recorded.Contains(name, Identity.Disk))
         {

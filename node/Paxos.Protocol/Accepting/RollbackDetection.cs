@@ -243,6 +243,6 @@ internal sealed class RollbackDetection(BaseNode node, ClusterFormation formatio
         return $"This disk was restored to an older state: {from.Name} saw its journal at commit {position.NewestGroup}, but "
             + (isThisRun ? $"it ends at commit {NewestGroup}. " : $"it ended at commit {groupAtStart} at startup. ")
             + "The acceptor's promises and votes since that older state are lost. If its newest data folder "
-            + "still exists, restore that; else start the acceptor with an empty data folder, and it will be replaced.";
+            + "still exists, restore that; else move its data folder aside and start the acceptor, and it will be replaced.";
     }
 }

@@ -53,6 +53,14 @@ internal static class HealthEvaluator
             return Down(obstacle);
         }
 
+        // A former learner stops only a cluster that has no data.
+        var waits = facts.Mode == ClusterMode.Waiting || facts.FindReporters(health => health.RestoreMode == ClusterMode.Waiting).Any()
+            || facts.Acceptors.All(name => facts.FindReporters(NodeCondition.Forming).Any(member => member.Name == name));
+        if (waits && facts.StartWait is { } reason)
+        {
+            return Down(reason);
+        }
+
         // The acceptors come first. A role's Spare is how many more of its nodes may fail; it is negative if too few work.
         var roles = RoleAvailability.ForAllRoles(facts).Select(role => role.CountAsWorkingIfNeeded(NodeCondition.NotServing)).ToList();
 

@@ -77,7 +77,8 @@ internal sealed class HealthMonitor(Membership membership, Client? client, IRead
             causes.Add(new(NodeCondition.Starting, "this disk is admitted, and waits until the leader has switched to the new acceptors"));
         }
 
-        if (causes.Count == 0 && host.Refusal is { } refusal)
+        var wait = host.Mode == ClusterMode.Waiting ? ClusterFacts.DescribeStartWait(members) : null;
+        if (causes.Count == 0 && (host.Refusal ?? wait) is { } refusal)
         {
             causes.Add(NotReadyReason.ClientStarting(refusal));
         }
@@ -94,6 +95,7 @@ internal sealed class HealthMonitor(Membership membership, Client? client, IRead
         IsStoreFull = roles.Alarms.Contains(AlarmKind.StoreFull),
         IsBeyondMemory = roles.Alarms.Contains(AlarmKind.StoreFull) && roles.ExceedsMemory,
         IsStoreCorrupt = roles.Alarms.Contains(AlarmKind.Corrupt),
+        StartWait = roles.StartWait,
         IsTrimBlocked = roles.IsTrimBlocked,
         IsSwitchingEpoch = roles.IsSwitching,
         IsLearnerBusy = roles.IsLearnerBusy,

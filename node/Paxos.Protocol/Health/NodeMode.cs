@@ -54,7 +54,7 @@ internal sealed record NodeMode(
         return new(
             stored,
             feeder.Closure,
-            feeder.Known is { IsBlank: false } ? null : FindRestore(own, membership),
+            feeder.Known is { IsBlank: false } ? null : FindRestore(own, membership, isKnownBlank: feeder.Known is not null),
             ExpectsUsers: (isRootPending && stored != ClusterMode.Waiting) || (!isOpen && membership.Members.Any(ReportsUsers)),
             hasSourceLogin,
             isOpen)
@@ -63,11 +63,18 @@ internal sealed record NodeMode(
         };
     }
 
-    private static (ClusterMode, string)? FindRestore(Learner? own, Membership membership)
+    private static (ClusterMode, string)? FindRestore(Learner? own, Membership membership, bool isKnownBlank)
     {
         if (own?.RestoreMode is { } mode)
         {
             return (mode, $"{own.Id.Name} {own.NotReadyReason}");
+        }
+
+        // Until this node has read the store, a former learner may as well be calling a cluster that has data.
+        var reporters = membership.Members.Where(member => isKnownBlank || member.Health.RestoreMode is not null);
+        if (ClusterFacts.DescribeStartWait(reporters) is { } reason)
+        {
+            return (ClusterMode.Waiting, reason);
         }
 
         return membership.Members.FirstOrDefault(member => member is { IsRunning: true, Health.RestoreMode: not null }) is { } other

@@ -69,6 +69,7 @@ internal sealed record NotReadyReason(NodeCondition Condition, string Reason)
         { Configuration: null } => NodeCondition.Forming,
         Acceptor { Disk.IsConfirmed: false } => NodeCondition.Starting,
         Acceptor { HasSpace: false } => NodeCondition.NoSpace,
+        Learner { StartWait: not null } => NodeCondition.Starting,
         Client { LearnerName.Length: 0 } => NodeCondition.CatchingUp,
         Learner { Leader.Length: > 0 } => NodeCondition.CatchingUp,
         Client { Leader.Length: > 0 } => NodeCondition.Starting,

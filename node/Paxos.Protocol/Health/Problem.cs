@@ -35,6 +35,14 @@ internal sealed record Problem(string Text, string End, string? Hint = "")
                 "the archive has backups of another cluster, which were not restored", "no learner reports unrestored backups any more");
         }
 
+        if (facts.HasLeader && ListReporters(facts, health => health.StartWait == Lifecycle.StartDecision.WaitForRescue) is { } acceptors)
+        {
+            yield return new(
+                "a learner has the data of another cluster",
+                "no learner of another cluster calls any more",
+                $", see the log of {acceptors}");
+        }
+
         if (ListReporters(facts, health => health.HasWrongClock) is { } nodes)
         {
             yield return new($"the clock is wrong on {nodes}", "the clocks agree again");

@@ -37,7 +37,7 @@ internal static class Remedy
         NodeCondition.Blank or NodeCondition.Quarantined or NodeCondition.Removed when !canReplace => ("bring back the data folder of", ""),
         NodeCondition.Blank => ("let the blank disk of", " join (see paxosctl acceptors)"),
         NodeCondition.Quarantined or NodeCondition.Removed => ("start", " with an empty data folder"),
-        NodeCondition.Diverged => ("empty the data folder of the wrong learner,", ""),
+        NodeCondition.Diverged => ("move aside the data folder of the wrong learner,", ""),
         NodeCondition.NameConflict => ("stop one of the two nodes named", ""),
         NodeCondition.NotServing => ("check why calls fail through", ""),
         NodeCondition.Outdated => ("upgrade", " to the cluster version"),

@@ -43,6 +43,9 @@ internal sealed record RoleFacts(
     /// <inheritdoc cref="HealthReport.IsLearnerBusy"/>
     public bool IsLearnerBusy { get; init; }
 
+    /// <inheritdoc cref="HealthReport.StartWait"/>
+    public Lifecycle.StartDecision? StartWait { get; init; }
+
     /// <summary>Reads the roles; only the owner of the event loop may call it.</summary>
     public static RoleFacts FromRoles(IReadOnlyList<BaseNode> nodes, DiskFacts disk, long storeCapacityBytes)
     {
@@ -80,6 +83,7 @@ internal sealed record RoleFacts(
             alarms)
         {
             ExceedsMemory = learner?.Store.IndexBytes > storeCapacityBytes,
+            StartWait = acceptor?.Disk.StartWait ?? learner?.StartWait,
             IsTrimBlocked = proposer is { TrimWaitsFor.Length: > 0 },
             IsLearnerBusy = learner is { Context.LocalRoles.IsLearnerBusy: true },
         };

@@ -9,6 +9,7 @@ internal sealed class CurrentLeader(BaseNode node, AppliedState state)
 {
     private Instant lastContactAt;
     private Instant nextReportAt;
+    private Instant? nextCallAt;
 
     // The first and the last of the leader's consecutive notices that it gets no reports.
     private (Instant First, Instant Last)? notices;
@@ -18,6 +19,10 @@ internal sealed class CurrentLeader(BaseNode node, AppliedState state)
 
     /// <summary>Empty too while the leader does not hear this learner, so that its client nodes move (rule Q6 in protocol.md).</summary>
     public string Name => Node is { } known && !IsUnheardBy(known.Name) ? known.Name : string.Empty;
+
+    /// <summary>What the learner says while it has no leader.</summary>
+    public string AbsenceReason =>
+        Health.ClusterFacts.DescribeStartWait(node.Membership.Members) is { } wait ? $"no leader is known: {wait}" : "no leader is known";
 
     /// <summary>Whether the leader has sent a message since the last call of <see cref="ReportProgress"/>.</summary>
     public bool HasNewMessage { get; private set; }
@@ -60,6 +65,22 @@ internal sealed class CurrentLeader(BaseNode node, AppliedState state)
         if (notices is { } recent && node.Now.Since(recent.Last) >= node.Options.ElectionMinimumMilliseconds)
         {
             notices = null;
+        }
+    }
+
+    /// <summary>Acceptors that have come back with blank disks learn only from this request that a learner has data (rule F4).</summary>
+    public void CallAcceptorsWhileLeaderless()
+    {
+        var due = Node is null ? nextCallAt : null;
+        if (due is { } time && !node.Now.HasReached(time))
+        {
+            return;
+        }
+
+        nextCallAt = node.Now.Plus(node.Options.LearnerWaitMilliseconds / 4);
+        foreach (var name in due is null ? [] : node.Context.InitialAcceptors)
+        {
+            node.RequestIdentity(new NodeId(name, Role.Acceptor), node.Context.IncarnationId);
         }
     }
 

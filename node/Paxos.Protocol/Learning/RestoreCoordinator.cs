@@ -1,4 +1,5 @@
 using Paxos.Protocol.Learning.Values;
+using Paxos.Protocol.Lifecycle;
 using Paxos.Protocol.Log;
 using Paxos.Protocol.Messages;
 using Paxos.Protocol.Nodes;
@@ -12,7 +13,7 @@ namespace Paxos.Protocol.Learning;
 /// cref="BeginFrom"/> command that identifies it. The first such command in the log wins (rule O1 in protocol.md). A learner applies that
 /// command only once it has loaded exactly the state that the command names. If it cannot load that state, it skips the command by fetching
 /// a later snapshot from another learner (rule O2). In type names, "origin" is the restore source; a "spill" writes large values to disk
-/// during the load.
+/// during the load. A learner with only an archive loads nothing, but waits until its host has found no current history there (rule O3).
 /// </summary>
 internal sealed class RestoreCoordinator(BaseNode node, AppliedState state, SnapshotWriter snapshots, ValueStorage values)
 {
@@ -21,13 +22,14 @@ internal sealed class RestoreCoordinator(BaseNode node, AppliedState state, Snap
     // The restore source that the log has chosen, while this learner has not restored from it yet.
     private Origin? chosenSource;
     private ValueSpill? activeSpill;
-    private string loadError = string.Empty;
+    private OriginNotLoaded? failure;
+    private bool isArchiveUnchecked = node.Options.StartReading == StartReading.Archive;
     private Instant retryAt;
 
     /// <summary>
     /// Whether the host (the I/O layer) cannot load the decided source, so that another learner's snapshot is needed instead.
     /// </summary>
-    public bool NeedsSnapshot => chosenSource is not null && (!HasSource || loadError.Length > 0);
+    public bool NeedsSnapshot => chosenSource is not null && (!HasSource || failure is not null);
 
     /// <summary>Whether the host is loading the source. Fetching a snapshot at the same time would double the memory use.</summary>
     public bool IsLoading => activeSpill is not null;
@@ -36,12 +38,18 @@ internal sealed class RestoreCoordinator(BaseNode node, AppliedState state, Snap
     public bool HasLoaded => loadedState is not null;
 
     /// <summary>Whether the store must not be served yet: a restore is expected, or its first snapshot is not durable.</summary>
-    public bool IsPending => state.Machine.Store.IsBlank ? HasSource || chosenSource is not null : !IsDurable;
+    public bool IsPending => state.Machine.Store.IsBlank ? MustRead || chosenSource is not null : !IsDurable;
+
+    /// <summary>Why the blank store does not start until something changes; null if it does not wait.</summary>
+    public StartDecision? Wait => state.Machine.Store.IsBlank && chosenSource is null ? failure?.Decision : null;
+
+    /// <summary>Whether it only reads its archive, which takes a moment and concerns no other node.</summary>
+    public bool IsCheckingArchive => state.Machine.Store.IsBlank && isArchiveUnchecked && chosenSource is null && failure is null;
 
     public ClusterMode Mode => (IsPending, state.Machine.Store) switch
     {
         (false, var store) => store.Replica.Mode,
-        (_, { IsBlank: true }) when loadError.Length > 0 && chosenSource is null => ClusterMode.Waiting,
+        _ when Wait is not null || IsCheckingArchive => ClusterMode.Waiting,
         _ => ClusterMode.Restoring,
     };
 
@@ -55,14 +63,24 @@ internal sealed class RestoreCoordinator(BaseNode node, AppliedState state, Snap
                 return "writes the restored state to its disk";
             }
 
-            if (loadError.Length > 0)
+            if (!HasSource && chosenSource is not null)
             {
-                return $"cannot load the restore source: {loadError}";
+                return $"the cluster is restored from {chosenSource}; waits for a snapshot from another learner";
+            }
+
+            if (failure is not null)
+            {
+                return (failure.Decision, HasSource) switch
+                {
+                    (StartDecision.Restore, true) => $"cannot load the restore source: {failure.Reason}",
+                    (StartDecision.Restore, false) => $"has an empty store, and cannot tell whether its archive has one: {failure.Reason}",
+                    _ => $"waits for its owner: {failure.Reason}",
+                };
             }
 
             if (!HasSource)
             {
-                return $"the cluster is restored from {chosenSource}; waits for a snapshot from another learner";
+                return "has an empty store, and checks that its archive has none";
             }
 
             if (loadedState is null)
@@ -74,7 +92,9 @@ internal sealed class RestoreCoordinator(BaseNode node, AppliedState state, Snap
         }
     }
 
-    private bool HasSource => node.Options.HasRestoreSource;
+    private bool HasSource => node.Options.StartReading == StartReading.RestoreSource;
+
+    private bool MustRead => HasSource || (isArchiveUnchecked && chosenSource is null);
 
     private bool IsDurable => state.RestoredIn <= (snapshots.Durable?.Slot ?? Slot.None);
 
@@ -88,7 +108,7 @@ internal sealed class RestoreCoordinator(BaseNode node, AppliedState state, Snap
             return;
         }
 
-        if (!HasSource || IsLoading || !node.Now.HasReached(retryAt))
+        if (!MustRead || IsLoading || !node.Now.HasReached(retryAt))
         {
             return;
         }
@@ -105,18 +125,17 @@ internal sealed class RestoreCoordinator(BaseNode node, AppliedState state, Snap
         }
     }
 
-    public void OnLoaded(OriginLoaded message)
+    /// <summary>Takes the host's response to <see cref="LoadOrigin"/>.</summary>
+    public void OnResponse(Message response)
     {
         EndLoad();
-        loadedState = message;
-        loadError = string.Empty;
-    }
-
-    public void OnNotLoaded(OriginNotLoaded message)
-    {
-        EndLoad();
-        loadError = message.Reason;
-        retryAt = node.Now.Plus(node.Options.SnapshotRetryMilliseconds);
+        loadedState = response as OriginLoaded;
+        failure = response as OriginNotLoaded;
+        isArchiveUnchecked &= response is not NothingToRestore;
+        if (failure is not null)
+        {
+            retryAt = node.Now.Plus(node.Options.SnapshotRetryMilliseconds);
+        }
     }
 
     /// <summary>Restores the store if the next batch has the command; false if the batch must wait for the source to load.</summary>

@@ -15,6 +15,9 @@ public sealed record FormingWaits(string Names) : Event;
 /// </summary>
 public sealed record FormingContradicted(string Reason) : Event;
 
+/// <summary>Learners with the data of another cluster ask this acceptor, so it forms none, and no blank store is served.</summary>
+public sealed record FormerLearnersHeard(string Obstacle) : Event;
+
 /// <summary>The disk's identity was created, or its configuration recorded or activated.</summary>
 public sealed record DiskStateChanged(DiskState State, DiskId Disk, Configuration? Configuration) : Event;
 

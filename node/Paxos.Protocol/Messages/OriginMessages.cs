@@ -1,3 +1,4 @@
+using Paxos.Protocol.Lifecycle;
 using Paxos.Protocol.Log;
 using Paxos.Protocol.Store.Engine;
 
@@ -7,7 +8,8 @@ namespace Paxos.Protocol.Messages;
 // and to "begin" from it is to restore it. One load is in progress at a time.
 
 /// <summary>
-/// Asks the host to load the restore source; the response is <see cref="OriginLoaded"/> or <see cref="OriginNotLoaded"/>.
+/// Asks the host to load the restore source; the response is <see cref="OriginLoaded"/>, <see cref="OriginNotLoaded"/> or
+/// <see cref="NothingToRestore"/>.
 /// </summary>
 /// <param name="Decided">
 /// The restore source committed in the Paxos log; null if none is yet, in which case the host uses its configured source.
@@ -39,7 +41,14 @@ public sealed record OriginLoaded(BeginFrom Command, KeyValueStore Store) : Mess
 
 /// <summary>The host could not load the restore source. The learner retries later.</summary>
 /// <param name="Reason">The error text for users.</param>
-public sealed record OriginNotLoaded(string Reason) : Message;
+public sealed record OriginNotLoaded(string Reason) : Message
+{
+    /// <summary>Why the cluster waits for its owner; <see cref="StartDecision.Restore"/> if something could not be read.</summary>
+    internal StartDecision Decision { get; init; } = StartDecision.Restore;
+}
+
+/// <summary>The learner has no restore source, and its archive has no current history, so it may serve a blank store.</summary>
+public sealed record NothingToRestore : Message;
 
 /// <summary>A learner has restored its store.</summary>
 public sealed record StoreBegun(Origin Origin, int Keys) : Event;

@@ -101,6 +101,11 @@ public abstract class BaseNode(Role role, NodeContext context, Prng random, bool
             return;
         }
 
+        if (envelope is { Message: IdentityRequest, From.Role: Role.Learner })
+        {
+            OnLearnerHeard(envelope.From.Name, envelope.ClusterId);
+        }
+
         if (envelope.From == NodeId.Host || envelope.Message is IdentityRequest or IdentityResponse
             || envelope.ClusterId == Configuration?.ClusterId)
         {
@@ -178,6 +183,11 @@ public abstract class BaseNode(Role role, NodeContext context, Prng random, bool
 
     /// <summary>The host is about to take the effects. What was collected while messages arrived, such as batches, is sent now.</summary>
     protected virtual void OnFlush()
+    {
+    }
+
+    /// <summary>A learner asks for this role's identity. Its cluster id is 0 if it belongs to no cluster.</summary>
+    protected virtual void OnLearnerHeard(string name, ulong clusterId)
     {
     }
 

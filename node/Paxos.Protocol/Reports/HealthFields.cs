@@ -38,6 +38,7 @@ internal static class HealthFields
         .Field(25, report.HasRestoreSource)
         .Field(26, report.IsLearnerBusy)
         .Field(27, System.Text.Encoding.UTF8.GetBytes(report.CostlyCaller ?? ""))
+        .Field(28, (long?)report.StartWait)
         .EndFields();
 
     public static HealthReport Health(this ref ByteReader reader)
@@ -54,6 +55,7 @@ internal static class HealthFields
             IsTrimBlocked = fields.Flag(4),
             IsSwitchingEpoch = fields.Flag(5),
             RestoreMode = fields.Choice<ClusterMode>(6),
+            StartWait = fields.Choice<Lifecycle.StartDecision>(28),
             HasUsers = fields.Flag(7),
             Memory = (Size(8), fields.Choice<MemorySource>(9)) is ( > 0 and long bytes, { } source) ? (bytes, source) : null,
             DiskBytes = Size(10),

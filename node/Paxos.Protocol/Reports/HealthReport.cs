@@ -32,6 +32,9 @@ internal sealed record HealthReport
     /// <summary>The cluster's mode, while its learner has not finished a restore.</summary>
     public ClusterMode? RestoreMode { get; init; }
 
+    /// <summary>Why it lets no blank store start.</summary>
+    public Lifecycle.StartDecision? StartWait { get; init; }
+
     /// <summary>Its learner has authentication enabled and no leader, so a client node that starts cannot ask it.</summary>
     public bool HasUsers { get; init; }
 

@@ -196,6 +196,9 @@ public sealed class Acceptor : BaseNode
     }
 
     /// <inheritdoc/>
+    protected override void OnLearnerHeard(string name, ulong clusterId) => Disk.OnLearnerHeard(name, clusterId);
+
+    /// <inheritdoc/>
     protected override void OnReconfigured() => Disk.OnReconfigured();
 
     private void OnProposerOrLearner(NodeId from, Message message)

@@ -154,7 +154,7 @@ public sealed partial class Learner : AdoptingNode
 
             if (divergence.HasDiverged)
             {
-                return $"{DivergedReason}; find out which is right, and empty the other's data folder";
+                return $"{DivergedReason}; find out which is right, and move the other's data folder aside";
             }
 
             if (transfer.WaitingReason is { Length: > 0 } reason)
@@ -174,7 +174,7 @@ public sealed partial class Learner : AdoptingNode
 
             if (Leader.Length == 0)
             {
-                return "no leader is known";
+                return leader.AbsenceReason;
             }
 
             if (IsFarBehind)
@@ -190,7 +190,10 @@ public sealed partial class Learner : AdoptingNode
     internal Store.ClusterMode Mode => restore.Mode;
 
     /// <summary>The mode while it restores. Without a leader it has not begun, and the cluster has another problem.</summary>
-    internal Store.ClusterMode? RestoreMode => IsRestorePending && Leader.Length > 0 ? Mode : null;
+    internal Store.ClusterMode? RestoreMode => IsRestorePending && Leader.Length > 0 && !restore.IsCheckingArchive ? Mode : null;
+
+    /// <inheritdoc cref="RestoreCoordinator.Wait"/>
+    internal Lifecycle.StartDecision? StartWait => restore.Wait;
 
     /// <summary>Whether work is paused. Each call of <see cref="BaseNode.TakeEffects"/> continues it for one step.</summary>
     internal bool HasPendingWork => HasPausedBatch || IsInstalling;
@@ -288,7 +291,7 @@ public sealed partial class Learner : AdoptingNode
     {
         if (identity is { State: DiskState.Active, Configuration: { } own } && own.ClusterId != found.Newest.ClusterId)
         {
-            RejectCluster(own.ClusterId, found.Newest, "empty this learner's data folder to join the new one");
+            RejectCluster(own.ClusterId, found.Newest, Accepting.FormerLearners.LearnerRemedy);
             return;
         }
 
@@ -388,6 +391,7 @@ public sealed partial class Learner : AdoptingNode
         values.Tick(restore.HasLoaded ? long.MinValue : clients.Responder.OldestView);
         separation.Tick(leader.Node);
         leader.DropSilent();
+        leader.CallAcceptorsWhileLeaderless();
         catchUp.RequestMissing();
         passTime.Tick(leader.Node, isUrgent: values.NeedsSpace);
         clients.RemoveSilent();
@@ -429,13 +433,9 @@ public sealed partial class Learner : AdoptingNode
             case ProgressRequest:
                 SendAtOnce(from, state.CreateReport(identity!.Disk));
                 break;
-            // The origin is the restore source, such as a backup.
-            case OriginLoaded loaded:
-                restore.OnLoaded(loaded);
+            case OriginLoaded or OriginNotLoaded or NothingToRestore:
+                restore.OnResponse(message);
                 applier.Advance();
-                break;
-            case OriginNotLoaded failed:
-                restore.OnNotLoaded(failed);
                 break;
             case SnapshotStatusRequest request:
                 snapshots.OnStatusRequest(from, request, identity!.Disk, transfer.NeedsSnapshot || IsFarBehind);

@@ -1,4 +1,5 @@
 using System.Text.Json.Nodes;
+using Paxos.Backup.Format;
 using Paxos.Etcd.Tests.Replicas;
 using Paxos.Processes;
 using Paxos.Protocol.Lifecycle;
@@ -116,6 +117,11 @@ internal sealed class OwnedCluster(Terminal terminal, Bucket bucket) : IAsyncDis
             }
         }
     }
+
+    public void Abandon(HistoryId history) => terminal.Run(
+        Site,
+        $"backup abandon --cluster-id {history.ClusterId:x16} --timeline {history.Timeline:x8} --force "
+        + bucket.OptionsOf(manifest.Archive!, manifest.Keys));
 
     public async Task MaintainAsync(Maintenance work)
     {

@@ -1,5 +1,6 @@
 using System.Diagnostics;
 using System.Text.Json.Nodes;
+using Paxos.Backup.Format;
 using Paxos.Cli.Failures;
 using Paxos.Etcd.Tests.Replicas;
 using Paxos.Node.Tests.Archiving;
@@ -149,6 +150,11 @@ internal sealed class ProcessDeployment : IDeployment, IAsyncDisposable
         terminal.Run($"backup verify {bucket.OptionsOf(archive, keys)}").ExitCode == 0;
 
     public void AbandonRivals(string site) => clusters[site].AbandonRivals();
+
+    public void Abandon(string site, IReadOnlyList<HistoryId> histories) => histories.ToList().ForEach(clusters[site].Abandon);
+
+    // Each node has all roles in one folder.
+    public IReadOnlyList<string>? LoseAcceptors(string site) => null;
 
     /// <summary>The logs of all nodes' last starts.</summary>
     public IEnumerable<string> ReadLogs() =>

@@ -197,7 +197,7 @@ public sealed class RestoreProcessTests(ITestOutputHelper output) : IDisposable
         Assert.Contains("must be a new file", again.Error, StringComparison.Ordinal);
         foreach (var settings in new[] { await File.ReadAllTextAsync(files.Sub("new.yaml")), $"beginFrom: {files.Sub("etcd.db")}" })
         {
-            await using var cluster = await ArchivingCluster.StartAsync(1, archive.Path, settings);
+            await using var cluster = await CombinedCluster.StartAsync(1, settings);
             Assert.Equal(["colour", "green"], (await cluster.ControlAsync("get", "colour")).Lines);
         }
     }

@@ -38,7 +38,7 @@ public sealed class OneProcessTests : IDisposable
         var replies = hooks.Responses;
         var router = new MessageRouter("one", inbox, new NoPeers(), [hooks]);
         var time = TimeProvider.System;
-        var factory = new RoleFactory(Options(), hasRestoreSource: false, new(), time, new(time), NullLogger<DiskStallMonitor>.Instance);
+        var factory = new RoleFactory(Options(), startReading: default, new(), time, new(time), NullLogger<DiskStallMonitor>.Instance);
         var roles = factory.Create(router, failure => throw new InvalidOperationException("The disk failed.", failure));
         var host = new NodeHost(roles, inbox, router, [], [], TimeSpan.FromMilliseconds(100), time);
         foreach (var hosted in roles.All)

@@ -38,13 +38,14 @@ public sealed class ReleasedInterfaceTests
     [InlineData("proto paxos.v1.Other.revision = 1 int64", false)]
     public void A_step_covers_what_it_names_and_the_parts_of_that(string line, bool isNamed)
     {
-        const string Changelog = "# Changelog\n## 2\n**When you upgrade**\n- `--to`, `mirror` and `Advance` are gone.\n\n**New**\n- `--from`";
+        const string Changelog = "# Changelog\n## 2\n**When you upgrade**\n- `--to`, `mirror` and `Advance` go.\n\n**New**\n- `--from`";
 
         Assert.Equal(isNamed, IsNamed(line, [line, "paxosctl mirror"], FindUpgradeSteps(Changelog)));
     }
 
     private static string FindUpgradeSteps(string changelog) =>
-        changelog.Split("\n## ")[1].Split("\n**").FirstOrDefault(part => part.StartsWith("When you upgrade", StringComparison.Ordinal)) ?? "";
+        changelog.Split("\n## ")[1].Split("\n**")
+            .FirstOrDefault(part => part.StartsWith("When you upgrade", StringComparison.Ordinal)) ?? "";
 
     private static bool IsNamed(string line, string[] missing, string steps) => missing
         .Where(whole => line == whole || line.StartsWith($"{whole} ", StringComparison.Ordinal))

@@ -7,19 +7,24 @@ namespace Paxos.Protocol.Tests.Lifecycle;
 [Trait("Rule", "O3")]
 public sealed class StartRuleTests
 {
-    // The restore setting, the source, the archived cluster, whether the own archive has other backups, and the decision.
+    // The restore setting, the source, the archived cluster, the rival in the own archive, a former learner, and the decision.
     private static readonly string[] Table =
     [
-        "* Silent * * WaitForSource",
-        "* StandbyWithoutPrimary * * WaitForPromotion",
-        "* Current * * Copy",
-        "None None * * Blank",
-        "Explicit None * * Restore",
-        "OrBlank None Unread * Restore",
-        "OrBlank None Primary * Restore",
-        "OrBlank None Standby * WaitAsFormerStandby",
-        "OrBlank None Empty False Blank",
-        "OrBlank None Empty True WaitBesideBackups",
+        "* * * * True WaitForRescue",
+        "* Silent * * False WaitForSource",
+        "* StandbyWithoutPrimary * * False WaitForPromotion",
+        "* Current * * False Copy",
+        "None None * None False Blank",
+        "None None * Unrelated|OfTarget False WaitBesideBackups",
+        "Explicit None * None False Restore",
+        "Explicit None * Unrelated False WaitBesideBackups",
+        "Explicit None * OfTarget False WaitAtUsedTarget",
+        "OrBlank None Unread|Primary None False Restore",
+        "OrBlank None Unread|Primary Unrelated False WaitBesideBackups",
+        "OrBlank None Unread|Primary OfTarget False WaitAtUsedTarget",
+        "OrBlank None Standby * False WaitAsFormerStandby",
+        "OrBlank None Empty None False Blank",
+        "OrBlank None Empty Unrelated|OfTarget False WaitBesideBackups",
     ];
 
     [Fact]
@@ -30,14 +35,16 @@ public sealed class StartRuleTests
             from restore in Enum.GetValues<RestoreSetting>()
             from source in Enum.GetValues<SourceFinding>()
             from archive in Enum.GetValues<ArchiveFinding>()
-            from others in both
-            select new StartFacts(restore, source, archive, others);
+            from rival in Enum.GetValues<RivalHistory>()
+            from hasFormerLearner in both
+            select new StartFacts(restore, source, archive, rival, hasFormerLearner);
 
         Assert.All(all, facts =>
         {
-            var cells = $"{facts.Restore} {facts.Source} {facts.Archive} {facts.HasOtherBackups}".Split(' ');
+            var cells = $"{facts.Restore} {facts.Source} {facts.Archive} {facts.Rival} {facts.HasFormerLearner}".Split(' ');
             var row = Assert.Single(
-                Table.Select(text => text.Split(' ')), it => it.Zip(cells).All(pair => pair.First == "*" || pair.First == pair.Second));
+                Table.Select(text => text.Split(' ')),
+                it => it.Zip(cells).All(pair => pair.First == "*" || pair.First.Split('|').Contains(pair.Second)));
             Assert.Equal(row[^1], $"{StartRule.Decide(facts)}");
         });
     }

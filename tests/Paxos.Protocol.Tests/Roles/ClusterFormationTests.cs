@@ -186,7 +186,7 @@ public sealed class ClusterFormationTests
 
         Assert.Null(forming.Advance());
         Assert.Contains($"acceptor3 has recorded the configuration {other}", forming.Contradiction, StringComparison.Ordinal);
-        Assert.Contains("empty their data folders", forming.Contradiction, StringComparison.Ordinal);
+        Assert.Contains("new data folders", forming.Contradiction, StringComparison.Ordinal);
 
         forming.OnIdentityResponse("acceptor2", Response(DiskState.Active, 1));
 

@@ -23,7 +23,7 @@ public sealed class SafetyScenarios
         using var cluster = new ScenarioCluster(Documented);
 
         // Who has recorded a configuration hears from nobody else that it has.
-        cluster.Lose(envelope => envelope.Message is IdentityResponse { State: not DiskState.Blank }
+        cluster.Lose(envelope => envelope is { Message: IdentityResponse { State: not DiskState.Blank }, To.Role: Role.Acceptor }
             && cluster.Node<Acceptor>(envelope.To.Name).Disk.Identity?.State == DiskState.Recorded);
         cluster.World.StartAll();
         cluster.RunUntil(

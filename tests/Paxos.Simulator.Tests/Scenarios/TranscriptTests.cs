@@ -63,7 +63,9 @@ public sealed class TranscriptTests
     [Fact]
     public void A_cluster_forms()
     {
-        using var cluster = new ScenarioCluster(Topology.Apart(proposers: 1, acceptors: 3, learners: 1, clients: 1));
+        // While acceptors listen for learners, the first round of requests only repeats.
+        using var cluster = new ScenarioCluster(
+            Topology.Apart(proposers: 1, acceptors: 3, learners: 1, clients: 1), options: new() { LearnerWaitMilliseconds = 1_000 });
 
         var transcript = Record(cluster, () =>
         {

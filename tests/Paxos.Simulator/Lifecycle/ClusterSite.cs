@@ -59,10 +59,14 @@ internal sealed class ClusterSite : ISite
         IsUp = true;
         restoreFailure = null;
         World.Origins.Clear();
-        var setting = manifest.Restore is { } restore ? Restores.SourceOf(restore).Setting : RestoreSetting.None;
-        if (StartRule.Restores(setting, hasSource: manifest.Source is not null))
+        var source = manifest.Restore is { } restore ? Restores.SourceOf(restore) : null;
+        World.StartReading = StartRule.FindReading(
+            source?.Setting ?? RestoreSetting.None, hasSource: manifest.Source is not null, hasArchive: manifest.Archive is not null);
+        foreach (var name in World.StartReading == StartReading.Nothing ? [] : World.Topology.NamesOf(Role.Learner))
         {
-            World.Topology.NamesOf(Role.Learner).ToList().ForEach(name => World.Origins.Add(name, Load));
+            var start = new LearnerStart(
+                source, manifest.Archive is { } own ? () => region.Bucket.Open(own, Manifest.Keys, isNode: true) : null);
+            World.Origins.Add(name, request => Load(start, request));
         }
 
         World.StartAll();
@@ -173,17 +177,17 @@ internal sealed class ClusterSite : ISite
         };
     }
 
-    private Message Load(LoadOrigin request)
+    private Message Load(LearnerStart start, LoadOrigin request)
     {
         try
         {
             restoreFailure = null;
-            return Restores.Load(region, Manifest, request, isNode: true, region.Note);
+            return start.Respond(request, () => Restores.Load(region, Manifest, request, isNode: true, region.Note));
         }
         catch (BackupException failure)
         {
             restoreFailure = failure;
-            return new OriginNotLoaded(failure.Message);
+            return LearnerStart.ToMessage(failure);
         }
     }
 }

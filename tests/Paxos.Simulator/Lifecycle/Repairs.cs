@@ -9,6 +9,7 @@ internal sealed class Repairs(Region region, World world)
 {
     private const long PollMilliseconds = 250;
     private const long PatienceMilliseconds = 60_000;
+    private const long FormingMilliseconds = 8_000;
 
     /// <returns>False if the cluster has too few nodes for it.</returns>
     public bool Run(Maintenance work)
@@ -33,6 +34,22 @@ internal sealed class Repairs(Region region, World world)
             default:
                 return false;
         }
+    }
+
+    /// <returns>Why each acceptor is not ready afterwards.</returns>
+    public List<string> LoseAcceptors()
+    {
+        var acceptors = world.Processes.Where(process => process.Plan.Has(Role.Acceptor)).ToList();
+        acceptors.FindAll(process => process.IsUp).ForEach(process => process.Crash());
+        foreach (var disk in acceptors.Select(process => process.DiskOf(Role.Acceptor)))
+        {
+            disk.Wipe();
+            world.Checkers.Wiped(disk.Role);
+        }
+
+        acceptors.ForEach(process => process.Start());
+        region.Agenda.Run(FormingMilliseconds);
+        return [.. world.PresentAcceptors.Select(name => $"{name}: {world.Find(name)!.NodeOf(Role.Acceptor)!.NotReadyReason}")];
     }
 
     private void Empty(SimulatedProcess process)

@@ -22,10 +22,8 @@ internal static class Restores
     {
         var source = SourceOf(manifest.Restore!);
         using var archive = region.Bucket.Open(manifest.Restore!.Archive, manifest.Keys, isNode);
-        if (source.IsOptional && request.Decided is null && EmptyArchive.IsEmpty(archive, source.Access.Location, request.ClusterId))
+        if (source.IsOptional && request.Decided is null && ArchiveStart.HasNothing(archive, source.Access.Location, request.ClusterId))
         {
-            using var own = region.Bucket.Open(manifest.Archive!, manifest.Keys, isNode);
-            ArchiveStart.CheckBlank(archive.Url, own, request.ClusterId);
             return OriginLoaded.CreateEmpty();
         }
 

@@ -1,4 +1,5 @@
 using System.Buffers.Binary;
+using Paxos.Backup.Format;
 using Paxos.Backup.Reading;
 using Paxos.Backup.Storage;
 using Paxos.Backup.Writing;
@@ -161,6 +162,18 @@ internal sealed class SimulatedDeployment(Region region) : IDeployment
             }
         }
     }
+
+    public void Abandon(string site, IReadOnlyList<HistoryId> histories)
+    {
+        var manifest = At(site).Manifest;
+        using var archive = region.Bucket.Open(manifest.Archive!, manifest.Keys, isNode: false);
+        foreach (var history in histories)
+        {
+            Abandonment.Abandon(archive, history, running: null, isForced: true);
+        }
+    }
+
+    public IReadOnlyList<string>? LoseAcceptors(string site) => At(site).IsUp ? new Repairs(region, At(site).World).LoseAcceptors() : null;
 
     private ClusterSite At(string site) => (ClusterSite)region.Sites[site];
 

@@ -301,6 +301,8 @@ internal enum PlantedBug
     ExerciseSupersedes,
     StandbyRestoresItself,
     BlankBesideBackups,
+    TargetIsUsedTwice,
+    FormsBesideFormerLearner,
     CopyingReplicaIsOpen,
     DeniedReplicaStaysOpen,
     LagIsRestoredAsCurrent,

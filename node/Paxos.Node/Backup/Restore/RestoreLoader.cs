@@ -16,7 +16,7 @@ namespace Paxos.Node.Backup.Restore;
 
 /// <summary>
 /// Loads the restore source when a learner with an empty store requests it: a folder from <c>etcdutl snapshot restore</c>, or the setting
-/// <c>restore-from</c>.
+/// <c>restore-from</c>. A learner with only an archive asks too, and is told whether it may start empty.
 /// </summary>
 internal sealed partial class RestoreLoader(
     NodeOptions options,
@@ -32,6 +32,10 @@ internal sealed partial class RestoreLoader(
     private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(50);
     private static readonly TimeSpan ReportInterval = TimeSpan.FromSeconds(2);
 
+    private readonly LearnerStart start = new(
+        options.RestoreFrom,
+        options.Archive is { } own ? () => own.Access.Open(Environment.GetEnvironmentVariable, CancellationToken.None) : null);
+
     private volatile string? progress;
     private volatile DataFolderException? fatalError;
     private volatile bool wasLoadRequested;
@@ -42,8 +46,10 @@ internal sealed partial class RestoreLoader(
     /// <summary>Null unless the data folder is from a restore of etcd.</summary>
     public RestoredFolder? Folder { get; private set; }
 
-    public bool HasSource => Folder is not null
-        || StartRule.Restores(options.RestoreFrom?.Setting ?? RestoreSetting.None, hasSource: options.Replica.Urls.Count > 0);
+    public StartReading Reading => Folder is not null ? StartReading.RestoreSource : StartRule.FindReading(
+        options.RestoreFrom?.Setting ?? RestoreSetting.None, hasSource: options.Replica.Urls.Count > 0, options.Archive is not null);
+
+    private bool HasSource => Reading == StartReading.RestoreSource;
 
     /// <exception cref="DataFolderException">The data folder is a restored one that cannot be loaded.</exception>
     public void OpenFolder()
@@ -119,17 +125,11 @@ internal sealed partial class RestoreLoader(
 
     private Message Load(LoadOrigin request)
     {
-        // Finding that out takes a whole restore, and both ways on need a restart.
-        if (wait is { Decision: StartDecision.WaitAsFormerStandby } && request.Decided is null)
-        {
-            return new OriginNotLoaded(wait.Message);
-        }
-
         try
         {
             var work = new WorkProgress(Report);
-            var loaded = Folder?.Take(request, work)
-                ?? options.RestoreFrom!.Load(request, Environment.GetEnvironmentVariable, work, LogWarning, CancellationToken.None);
+            var loaded = Folder?.Take(request, work) ?? start.Respond(
+                request, () => options.RestoreFrom!.Load(request, Environment.GetEnvironmentVariable, work, LogWarning, default));
 
             // Finishes writing the large values that were moved to disk during the load.
             request.Spill?.Finish();
@@ -149,7 +149,7 @@ internal sealed partial class RestoreLoader(
                 LogFailed(failure.Message);
             }
 
-            return new OriginNotLoaded(failure.Message);
+            return LearnerStart.ToMessage(failure);
         }
         finally
         {
@@ -175,7 +175,7 @@ internal sealed partial class RestoreLoader(
     [LoggerMessage(3217, LogLevel.Information, "The cluster has the {Keys} restored keys of revision {Revision}. {Folder} may be deleted.")]
     private partial void LogLoaded(int keys, long revision, string folder);
 
-    [LoggerMessage(3222, LogLevel.Error, "The restore source cannot be loaded. The node serves nothing, and waits: {Reason}")]
+    [LoggerMessage(3222, LogLevel.Error, "The store is empty and cannot start, so the node serves nothing and waits: {Reason}")]
     private partial void LogFailed(string reason);
 
     [LoggerMessage(3223, LogLevel.Warning, "{Warning}")]
@@ -184,6 +184,6 @@ internal sealed partial class RestoreLoader(
     [LoggerMessage(
         3224,
         LogLevel.Warning,
-        "restore-from is ignored because the store has data at revision {Revision}. To restore, start all nodes with empty data folders.")]
+        "restore-from is ignored because the store has data at revision {Revision}. To restore, start all nodes on new data folders.")]
     private partial void LogIgnored(long revision);
 }

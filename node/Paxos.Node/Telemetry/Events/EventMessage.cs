@@ -23,6 +23,7 @@ internal sealed record EventMessage(LogLevel Level, int Id, string Template, par
     {
         FormingWaits waits => new(Information, 1001, "{Role}: cluster formation is waiting for {Names}.", role, waits.Names),
         FormingContradicted wrong => new(Critical, 1002, "{Role}: cluster formation cannot continue: {Reason}", role, wrong.Reason),
+        FormerLearnersHeard former => new(Error, 1013, "{Role}: {Obstacle}.", role, former.Obstacle),
         DiskStateChanged disk => new(
             Information, 1003, "{Role}: disk {Disk} is now {State}, configuration {Configuration}.",
             role, disk.Disk, disk.State, disk.Configuration ?? (object)"none"),
@@ -198,7 +199,7 @@ internal sealed record EventMessage(LogLevel Level, int Id, string Template, par
             "{Role}: restored the store from {Origin}, with {Keys} keys.", role, restored.Origin, restored.Keys),
         Diverged diverged => new(
             Critical, 1410, "{Role}: has stopped, because its state differs from another learner's: {Reason}. Find out which is right, and "
-                + "empty the data folder of the learner that is wrong.",
+                + "move aside the data folder of the learner that is wrong.",
             role, diverged.Reason),
         DivergenceOver resolved => new(
             Information, 1411, "{Role}: resumes. It had stopped because its store differed from that of {Learner}, whose data "

@@ -89,12 +89,21 @@ internal sealed class AdviceFollower(Fleet fleet, Habits habits)
             var it when it.Advises(ReplicaAdvice.GiveLogin) && !manifest.HasSourceLogin => GiveLogin(cluster),
             { Start: null } => null,
             _ when cluster != fleet.Primary => NamePrimary(cluster),
-            { Start: StartDecision.WaitBesideBackups } =>
-                Restart(cluster, manifest with { Restore = manifest.Restore! with { Archive = manifest.Archive! } }),
+            { Start: StartDecision.WaitBesideBackups or StartDecision.WaitAtUsedTarget } => AdviseBesideBackups(cluster),
             var it when it.Advises(ReplicaAdvice.PromoteSource) && habits.Chance(0.6) => Force(fleet.At(manifest.Source)!),
             { Start: not StartDecision.Copy } => () => Restore(cluster),
             _ => null,
         };
+    }
+
+    // The first advice is to restore the newest state. Only an owner for whom that has not worked gives it up.
+    private Action AdviseBesideBackups(KnownCluster cluster)
+    {
+        var manifest = cluster.Manifest;
+        var newest = new RestoreSource(manifest.Archive!, manifest.Restore?.AllowsEmpty == true);
+        return cluster.Manifests.Exists(it => it.Restore is { IsNewest: true } tried && tried.Archive == newest.Archive)
+            ? () => fleet.AbandonObstacles(cluster)
+            : Restart(cluster, manifest with { Restore = newest });
     }
 
     private Action? AdviseReplica(KnownCluster cluster) => cluster.Status! switch

@@ -1,3 +1,4 @@
+using Paxos.Protocol.Lifecycle;
 using Paxos.Simulator.Features;
 
 namespace Paxos.Simulator.Lifecycle.Owning;
@@ -5,6 +6,8 @@ namespace Paxos.Simulator.Lifecycle.Owning;
 /// <summary>The procedures of docs/operate/backup.md and restore.md, with a person's mistakes.</summary>
 internal sealed class ArchiveProcedures(Fleet fleet, Habits habits)
 {
+    private readonly HashSet<int> restoredStates = [];
+
     private DeploymentTimes Times => fleet.Deployment.Times;
 
     public IEnumerable<Action> ListEpisodes() => habits.Select(
@@ -12,6 +15,8 @@ internal sealed class ArchiveProcedures(Fleet fleet, Habits habits)
         (RotateKey, Feature.KeyRotation, true),
         (RestoreEarlierState, Feature.Restore, fleet.Primary.Manifest.Archive is not null),
         (RehearseRestore, Feature.Restore, fleet.FreeSite is not null && habits.Chance(0.5)));
+
+    private static bool WaitsAtTarget(KnownCluster cluster) => cluster.Status?.Start == StartDecision.WaitAtUsedTarget;
 
     private KnownCluster PickArchived() => habits.Pick(fleet.Present.FindAll(cluster => cluster.Manifest.Archive is not null));
 
@@ -107,6 +112,13 @@ internal sealed class ArchiveProcedures(Fleet fleet, Habits habits)
 
     private void AwaitRestore(KnownCluster cluster, Write? planned)
     {
+        // Only a state that was restored before needs the owner's word.
+        if (!restoredStates.Add(planned?.Key ?? 0) && fleet.Await(() => cluster.TakesWrites || WaitsAtTarget(cluster), Times.Patience)
+            && !cluster.TakesWrites)
+        {
+            fleet.AbandonObstacles(cluster);
+        }
+
         cluster.Owed = planned;
         if (!fleet.Await(() => cluster.TakesWrites, Times.Patience))
         {

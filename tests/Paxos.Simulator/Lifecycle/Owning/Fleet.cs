@@ -55,7 +55,7 @@ internal sealed class Fleet
             clusters.Add(cluster);
         }
 
-        if (cluster.Lineage is null && manifest is not { Source: null, Restore.AllowsEmpty: true })
+        if (cluster.Lineage is null && AsksForOtherState(cluster, manifest))
         {
             cluster.Owed = null;
             Recovery.ForgetPromise(manifest.Archive);
@@ -104,6 +104,15 @@ internal sealed class Fleet
         cluster.Manifests.Add(cluster.Manifest with { Keys = keys });
         Deployment.WriteKeys(cluster.Site, keys);
         Recovery.AllowAudit(cluster.Manifest.Archive!);
+    }
+
+    /// <summary>Runs the commands <c>backup abandon</c> that a waiting cluster names.</summary>
+    public void AbandonObstacles(KnownCluster cluster)
+    {
+        Deployment.Note($"abandons what {cluster.Site} waits beside");
+        Deployment.Abandon(cluster.Site, cluster.Status!.ListObstacles());
+        cluster.Owed = null;
+        Recovery.ForgetPromise(cluster.Manifest.Archive);
     }
 
     public void CutOff(KnownCluster cluster)
@@ -210,6 +219,11 @@ internal sealed class Fleet
         var owed = Write.ListAll(standby.Source?.Newest).FirstOrDefault(it => it.Cluster == standby.Source && it.DoneAt < currentAt);
         return Write.Includes(standby.Newest, owed) ? standby.Newest : owed;
     }
+
+    // Settings that were only left as they were ask for nothing, whatever target an earlier restore has left in them.
+    private bool AsksForOtherState(KnownCluster cluster, Manifest manifest) => manifest.Source is not null
+        || (manifest.Restore is { IsNewest: false } target
+            && target != clusters.FindLast(it => it.IsLost && it.Site == cluster.Site)?.RestoredFrom);
 
     private void Look()
     {

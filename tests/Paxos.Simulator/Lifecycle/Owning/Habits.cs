@@ -30,12 +30,12 @@ internal sealed class Habits(Feature features, Prng random)
 
     public int MakeKey() => ++lastKey;
 
-    /// <summary>A site's first settings: mostly those for automatic disaster recovery, whether it is a standby or not.</summary>
+    /// <summary>A site's first settings: often those for automatic disaster recovery, whether it is a standby or not.</summary>
     public Manifest WriteManifest(string site) => new()
     {
         Archive = Has(Feature.Archive) ? site : null,
         Keys = [Has(Feature.Encryption) ? MakeKey() : 0],
-        Restore = Has(Feature.Restore) && Chance(0.85) ? new RestoreSource(site, AllowsEmpty: true) : null,
+        Restore = Has(Feature.Restore) && Chance(0.7) ? new RestoreSource(site, AllowsEmpty: true) : null,
         HasSourceLogin = Chance(0.6),
     };
 }

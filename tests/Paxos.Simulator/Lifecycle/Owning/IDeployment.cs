@@ -1,3 +1,5 @@
+using Paxos.Backup.Format;
+
 namespace Paxos.Simulator.Lifecycle.Owning;
 
 /// <summary>
@@ -62,6 +64,13 @@ internal interface IDeployment
 
     /// <summary>Abandons every history of a site's archive that its status names as a rival.</summary>
     public void AbandonRivals(string site);
+
+    /// <summary>Runs <c>backup abandon --force</c> for these histories of a site's archive.</summary>
+    public void Abandon(string site, IReadOnlyList<HistoryId> histories);
+
+    /// <summary>Empties the folders of all acceptors of a site that runs, and starts them again. The learners keep theirs.</summary>
+    /// <returns>What the nodes advise after a while; null if the site has no such folders.</returns>
+    public IReadOnlyList<string>? LoseAcceptors(string site);
 }
 
 /// <summary>The names of the sites.</summary>
@@ -101,7 +110,10 @@ internal sealed record Manifest
 }
 
 /// <summary>The settings <c>restore-from</c> and <c>begin-allow-empty</c>.</summary>
-internal sealed record RestoreSource(string Archive, bool AllowsEmpty = false, DateTimeOffset? At = null, ulong? ClusterId = null);
+internal sealed record RestoreSource(string Archive, bool AllowsEmpty = false, DateTimeOffset? At = null, ulong? ClusterId = null)
+{
+    public bool IsNewest => this is { At: null, ClusterId: null };
+}
 
 /// <param name="Keys">The numbers of the restored keys; null if the restore is refused.</param>
 /// <param name="Text">The refusal, or the warnings.</param>

@@ -49,6 +49,9 @@ internal sealed class KnownCluster(string site, DateTimeOffset createdAt)
     /// <summary>Null until its first write.</summary>
     public Lineage? Lineage { get; set; }
 
+    /// <summary>The restore setting with which it took its first write.</summary>
+    public RestoreSource? RestoredFrom { get; set; }
+
     /// <summary>Whether its last put was acknowledged.</summary>
     public bool TakesWrites { get; set; }
 

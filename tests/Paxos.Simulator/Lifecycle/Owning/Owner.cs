@@ -127,6 +127,7 @@ internal sealed class Owner
         (Restart, Feature.None, true),
         (LoseAllDisks, Feature.DiskLoss, true),
         (LoseAllDisks, Feature.DiskLoss, habits.Has(Feature.Restore)),
+        (LoseAcceptorDisks, Feature.DiskLoss, habits.Chance(0.3)),
         (RestrictUsers, Feature.Users, fleet.Primary is { TakesWrites: true, Rights: < Rights.GuestRevoked }));
 
     private KnownCluster PickOurs() => habits.Pick(fleet.Present.FindAll(cluster => cluster.Site != Sites.Etcd));
@@ -160,6 +161,24 @@ internal sealed class Owner
         }
 
         fleet.Pass(0, 5);
+    }
+
+    // The learners then have the only copies. This owner gives them up all the same, because no rescue is simulated.
+    private void LoseAcceptorDisks()
+    {
+        var cluster = PickOurs();
+        if (cluster.Newest is null || fleet.Deployment.LoseAcceptors(cluster.Site) is not { } statuses)
+        {
+            return;
+        }
+
+        if (statuses.FirstOrDefault(it => !it.Contains("rescue plan", StringComparison.Ordinal)) is { } wrong)
+        {
+            throw new ViolationException("advice", $"only the learners of {cluster.Site} have data, and a node says: {wrong}");
+        }
+
+        fleet.Replace(cluster, cluster.Manifest);
+        fleet.Pass(2, 6);
     }
 
     // The manifest is applied again as it is, with whatever earlier episodes have left in it.

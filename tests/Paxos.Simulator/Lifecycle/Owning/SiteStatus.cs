@@ -1,3 +1,5 @@
+using System.Text.RegularExpressions;
+using Paxos.Backup.Format;
 using Paxos.Protocol.Lifecycle;
 using Paxos.Protocol.Replicating;
 using Paxos.Protocol.Store;
@@ -7,7 +9,7 @@ namespace Paxos.Simulator.Lifecycle.Owning;
 /// <summary>What the statuses of a site say.</summary>
 /// <param name="At">When they were read.</param>
 /// <param name="Text">Their sentences, for people.</param>
-internal sealed record SiteStatus(DateTimeOffset At, ulong ClusterId, string Text)
+internal sealed partial record SiteStatus(DateTimeOffset At, ulong ClusterId, string Text)
 {
     /// <summary>Whether the store has not started: it is blank and waits, or is being restored.</summary>
     public bool IsWaiting { get; init; }
@@ -50,6 +52,16 @@ internal sealed record SiteStatus(DateTimeOffset At, ulong ClusterId, string Tex
         return ReplicaHealth.Advise(Replication, IsWaiting ? ClusterMode.Waiting : started, Start).Contains(step);
     }
 
+    /// <summary>The histories in the commands <c>backup abandon</c> of its sentences.</summary>
+    public List<HistoryId> ListObstacles() =>
+    [
+        .. AbandonCommand().Matches(Text).Select(it => new HistoryId(
+            Archive.ParseClusterId(it.Groups[1].Value)!.Value, HistoryId.ParseTimeline(it.Groups[2].Value)!.Value)),
+    ];
+
     /// <summary>The same without what changes all the time.</summary>
     public SiteStatus Summarize() => this with { At = default, Text = "", Lag = default };
+
+    [GeneratedRegex(@"backup abandon --archive \S+ --cluster-id (\w+) --timeline (\w+) --force")]
+    private static partial Regex AbandonCommand();
 }

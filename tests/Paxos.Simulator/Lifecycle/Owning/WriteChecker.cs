@@ -100,6 +100,7 @@ internal sealed class WriteChecker(IDeployment deployment)
         }
 
         Require(cluster, state, cluster.Owed, "its archive had");
+        cluster.RestoredFrom = cluster.Manifest.Restore;
         if (state is not null && state.Cluster.Manifest.Archive == cluster.Manifest.Restore?.Archive && state.Rights > cluster.Rights)
         {
             cluster.Rights = state.Rights;
