@@ -98,14 +98,14 @@ public sealed class AcceptorDisk
                 return $"is joining, and waits for the journal positions of {string.Join(", ", rollback.AwaitedConfirmations)}";
             }
 
-            if (IsForeign)
-            {
-                return AdmissionReason;
-            }
-
             if (Identity?.State == DiskState.Blank && StartWait is not null)
             {
                 return $"forms no cluster, because {formerLearners.Obstacle}";
+            }
+
+            if (IsForeign)
+            {
+                return AdmissionReason;
             }
 
             if (formation.Contradiction is { } contradiction)
@@ -131,8 +131,8 @@ public sealed class AcceptorDisk
     private bool IsJoining => node.Configuration is not null && !formation.IsActive;
 
     // A blank disk also hears the learners of a cluster that is intact, until another acceptor has told it of that cluster.
-    private string? FormerLearnersObstacle =>
-        formerLearners.Obstacle is { } obstacle && (formation.IsActive || (!IsForeign && formation.WaitsFor.Count == 0)) ? obstacle : null;
+    private string? FormerLearnersObstacle => formerLearners.Obstacle is { } obstacle
+        && (formation.IsActive || formation is { ForeignConfiguration: null, WaitsFor: [] }) ? obstacle : null;
 
     private string AdmissionReason => formation.ForeignConfiguration switch
     {

@@ -78,6 +78,7 @@ internal sealed class ClusterFormation(string name, IReadOnlyList<string> initia
         else if (ForeignConfiguration is not null || (joinOnly && Identity.State == DiskState.Blank))
         {
             // This disk takes no part in forming a cluster, so changes of other blank disks are not conflicts.
+            identities[from] = response;
             return;
         }
         else if (identities.TryGetValue(from, out var earlierResponse) && earlierResponse.Disk != response.Disk)
