@@ -1,7 +1,9 @@
 using Paxos.Backup.Format;
+using Paxos.Backup.Origins;
 using Paxos.Backup.Reading;
 using Paxos.Backup.Storage;
 using Paxos.Backup.Writing;
+using Paxos.Protocol.Lifecycle;
 using Paxos.Protocol.Log;
 
 namespace Paxos.Node.Tests.Archiving;
@@ -64,9 +66,9 @@ public sealed class SeveralHistoriesTests : IDisposable
     }
 
     [Fact]
-    public void The_only_and_the_running_history_are_never_abandoned_and_the_best_only_by_force()
+    public void The_running_history_is_never_abandoned_and_the_only_or_the_best_one_only_by_force()
     {
-        Assert.Throws<BackupException>(() => Abandon(first, isForced: true));
+        Assert.Throws<BackupException>(() => Abandon(first));
         var second = Start(parent: null);
         Assert.Throws<BackupException>(() => Abandonment.Abandon(objects.Open(), first.Id, running: first.Id, isForced: true));
         Assert.Throws<BackupException>(() => Abandon(second));
@@ -75,8 +77,12 @@ public sealed class SeveralHistoriesTests : IDisposable
 
         Abandon(second, isForced: true);
 
-        Assert.Throws<BackupException>(() => Abandon(first, isForced: true));
+        Assert.Throws<BackupException>(() => Abandon(first));
         Assert.Equal(first.Id, Choose());
+
+        Abandon(first, isForced: true);
+
+        Assert.Throws<BackupException>(() => Choose());
     }
 
     [Fact]
@@ -115,6 +121,51 @@ public sealed class SeveralHistoriesTests : IDisposable
         second.Write(31);
 
         Assert.InRange(objects.ListedNames, 30, 60);
+    }
+
+    [Fact]
+    [Trait("Rule", "O3")]
+    public void A_start_waits_only_where_it_would_leave_a_current_history_behind()
+    {
+        var (end, earlier) = (first.Archiver.ArchivedTo, first.Archiver.ArchivedTo.Previous);
+        Assert.Equal(StartDecision.WaitBesideBackups, FindWait(source: null, Slot.None)?.Decision);
+        Assert.Null(FindWait(first, end));
+
+        var restored = Start(first);
+
+        Assert.Equal(StartDecision.WaitAtUsedTarget, FindWait(first, end)?.Decision);
+        Assert.Equal(StartDecision.WaitAtUsedTarget, FindWait(first, earlier, isNewest: true)?.Decision);
+        Assert.Null(FindWait(first, earlier));
+        Assert.Null(FindWait(restored, restored.Archiver.ArchivedTo, isNewest: true));
+
+        var grandchild = Start(restored);
+
+        Assert.Contains($"--cluster-id {grandchild.Id} ", FindWait(first, end)?.Message, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    [Trait("Rule", "O3")]
+    public void A_wait_names_all_that_must_be_abandoned_and_ends_with_that()
+    {
+        var end = first.Archiver.ArchivedTo;
+        var unrelated = Start(parent: null);
+        Assert.Null(FindWait(first, end, isNewest: true));
+        Cluster[] rivals = [unrelated, Start(first)];
+
+        Assert.All(rivals, it => Assert.Contains($"--cluster-id {it.Id} ", FindWait(first, end)?.Message, StringComparison.Ordinal));
+        Array.ForEach(rivals, it => Abandon(it, isForced: true));
+
+        Assert.Null(FindWait(first, end));
+        Assert.Null(FindWait(source: null, Slot.None));
+        Assert.True(ArchiveStart.HasNothing(objects.Open(), new ArchiveLocation("bucket", "prefix"), clusterId: 1));
+    }
+
+    private StartWaitException? FindWait(Cluster? source, Slot slot, bool isNewest = false)
+    {
+        var point = new RestorePoint { Slot = isNewest ? null : slot };
+        var setting = source is null ? null : new OriginSource(new(new ArchiveLocation("bucket", "prefix")), point, Bump: 0);
+        var origin = source is null ? Origin.Empty : new Origin(source.Id.ClusterId, slot, 1, 0, 1);
+        return (StartWaitException?)Record.Exception(() => RivalHistories.Check(objects.Open(), clusterId: 1, setting, origin));
     }
 
     private HistoryId Choose(ulong? clusterId = null) => RestorePlan.Make(objects.Open(), new() { ClusterId = clusterId }).History.Id;
