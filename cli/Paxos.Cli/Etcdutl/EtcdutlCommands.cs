@@ -28,7 +28,7 @@ internal static class EtcdutlCommands
         return offline.Bind(command, (parsed, _, printer, _) =>
         {
             var folder = parsed.GetRequiredValue(data);
-            if (!Directory.Exists($"{folder}/learner"))
+            if (!Directory.Exists($"{folder}/member/learner") && !Directory.Exists($"{folder}/learner"))
             {
                 throw CommandFailure.Rejected($"'{folder}' is not a data folder of paxos-node. For etcd's files use etcd's own etcdutl.");
             }

@@ -1,5 +1,6 @@
 using Paxos.Api;
 using Paxos.Node.Clustering.Discovery;
+using Paxos.Node.Disk.Linux;
 using Paxos.Node.Network.Tls;
 using Paxos.Node.Settings;
 using Paxos.Node.Settings.Etcd;
@@ -51,7 +52,8 @@ internal static class EtcdCommand
         var options = EtcdOptionsReader.Read(flags, environment);
 
         // Use the discovery service only if the data folder has no member list yet. Skip it without OpenSSL; RunAsync reports that error.
-        if (options is not null && discovery is not null && MembersFile.Read(options.Data!, []).Count == 0 && OpenSsl.IsAvailable
+        if (options is not null && discovery is not null && OpenSsl.IsAvailable
+            && MembersFile.Read(MemberFolder.At(options.Data!), []).Count == 0
             && EtcdFolder.ReadMembers(options.Data!) is not { Count: > 1 })
         {
             flags = new GivenFlags(arguments, environment);

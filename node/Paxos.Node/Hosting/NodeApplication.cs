@@ -6,6 +6,7 @@ using Paxos.Node.Backup.Restore;
 using Paxos.Node.ClientApi;
 using Paxos.Node.Clustering;
 using Paxos.Node.Disk;
+using Paxos.Node.Disk.Linux;
 using Paxos.Node.EventLoop;
 using Paxos.Node.FlowControl;
 using Paxos.Node.Lifecycle;
@@ -92,6 +93,11 @@ internal static partial class NodeApplication
 
     private static async Task StartAndServeAsync(WebApplication app, NodeOptions options, ILogger logger)
     {
+        if (options.IsEtcd)
+        {
+            MemberFolder.At(options.Data!).Prepare();
+        }
+
         var loader = app.Services.GetRequiredService<RestoreLoader>();
         loader.OpenFolder();
         var restored = loader.Folder;
@@ -141,8 +147,7 @@ internal static partial class NodeApplication
         services.GetRequiredService<FormerClusterGuard>().Prepare(wasEmpty);
         if (options.IsEtcd)
         {
-            // Prevents a real etcd from being started on this data folder.
-            MarkerFiles.BlockEtcd(options.Data!);
+            MemberFolder.At(options.Data!).BlockEtcd();
         }
 
         return runtime;

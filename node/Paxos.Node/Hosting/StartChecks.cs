@@ -2,6 +2,7 @@ using System.Net;
 using System.Net.Sockets;
 using Paxos.Node.Backup.Restore;
 using Paxos.Node.Disk;
+using Paxos.Node.Disk.Linux;
 using Paxos.Node.Disk.Storage;
 using Paxos.Node.Settings;
 
@@ -32,39 +33,20 @@ internal static class StartChecks
             return;
         }
 
-        // With etcd's flags, check at every start: etcd or a restore may have written newer data since the last run.
-        var hasEtcdData = Path.Exists($"{data}/member/snap") || Path.Exists($"{data}/member/wal");
-        if (options.IsEtcd && hasEtcdData && WasUsed(data) && restored?.IsImportStarted != true)
-        {
-            throw new DataFolderException(
-                $"The data folder {data} has this node's data, "
-                + $"and beside it member/ from {(restored is null ? "an etcd that was started there" : "a restore")}. "
-                + "Nothing was changed. To continue with the node's data, move member/ away. " + (restored is null
-                    ? "Data that applications wrote to that etcd exists only in member/."
-                    : "To restore, stop all members, and give each a data folder that contains only the restored member/ folder."));
-        }
-
-        if (restored is null && hasEtcdData && !WasUsed(data))
-        {
-            throw new DataFolderException(
-                $"The data folder {data} has data of etcd (member/), which this node cannot read. Nothing was changed. To migrate: "
-                + "stop the clients, run 'etcdctl snapshot save FILE' against etcd, stop all its members, "
-                + "start each node with an empty or new folder, and run 'paxosctl --endpoints HOST:PORT snapshot restore FILE' once. "
-                + "A node started with etcd's flags also accepts a folder made by 'etcdutl snapshot restore'.");
-        }
-
+        var member = options.IsEtcd ? MemberFolder.At(data) : new MemberFolder(data);
+        CheckMemberFolder(member, options.IsEtcd, restored);
         if (WasUsed(data))
         {
             return;
         }
 
-        if (OtherStores.FirstOrDefault(other => Path.Exists(Path.Combine(data, other.Path))) is ({ } store, var path))
+        if (OtherStores.FirstOrDefault(other => Path.Exists(Path.Combine(member.Parent, other.Path))) is ({ } store, var path))
         {
             throw new DataFolderException(
-                $"The data folder {data} has data of {store} ({path}), which this node cannot read. Give an empty or new folder.");
+                $"The data folder {member.Parent} has data of {store} ({path}), which this node cannot read. Give an empty or new folder.");
         }
 
-        UnusedVolume.Check(options, data);
+        UnusedVolume.Check(options, member.Parent);
         foreach (var listener in options.Listeners)
         {
             CheckPort(listener.EndPoint);
@@ -74,6 +56,34 @@ internal static class StartChecks
     /// <summary>Whether a node has already initialized this data folder.</summary>
     public static bool WasUsed(string data) =>
         new[] { data, $"{data}/acceptor", $"{data}/learner" }.Any(folder => File.Exists($"{folder}/{SuperblockFile.Name}"));
+
+    // At every start with etcd's flags, because etcd or a restore may have written newer data since the last one.
+    private static void CheckMemberFolder(MemberFolder member, bool isEtcd, RestoredFolder? restored)
+    {
+        var isBeside = WasUsed(member.Parent);
+        var isInside = WasUsed(member.Folder);
+        var refusal = (isEtcd, member.HasEtcdFiles) switch
+        {
+            (false, _) when isBeside => null,
+            (false, _) when isInside =>
+                $"belongs to a node with etcd's flags. Start the node with those, or give {member.Folder} as the data folder.",
+            (true, _) when isBeside => "belongs to a node with one role. Start that node with its own settings, or give another folder.",
+            (true, true) when isInside && restored?.IsImportStarted != true =>
+                $"has this node's data in member/, and beside it the files of {(restored is null ? "an etcd" : "a restore")}. "
+                + "To continue with the node's data, move member/snap and member/wal away. " + (restored is null
+                    ? "Data that applications wrote to that etcd exists only there."
+                    : "To restore, stop all members, and replace the whole of member/ in each."),
+            (_, true) when restored is null =>
+                "has data of etcd (member/), which this node cannot read. To migrate: stop the clients, run 'etcdctl snapshot save FILE' "
+                + "against etcd, and stop all its members. Then make each member a new folder with 'etcdutl snapshot restore FILE', "
+                + "and start the nodes there with etcd's flags.",
+            _ => null,
+        };
+        if (refusal is not null)
+        {
+            throw new DataFolderException($"The data folder {member.Parent} {refusal} Nothing was changed.");
+        }
+    }
 
     // Removes the socket file that a killed process left behind. A non-empty file, or a socket in use, is kept.
     private static void RemoveIfStale(UnixDomainSocketEndPoint endpoint)

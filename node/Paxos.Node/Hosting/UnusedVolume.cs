@@ -19,6 +19,12 @@ internal static partial class UnusedVolume
             return;
         }
 
+        // With etcd's flags, the volume may be mounted at the subfolder that has the data.
+        if (MountTable.Find(mounts, Resolve(Path.GetFullPath(options.Data ?? data)))?.Point != "/")
+        {
+            return;
+        }
+
         var folder = Resolve(Path.GetFullPath(data));
         string?[] settings = [options.Archive?.Access.Location.Path, options.RestoreFrom?.Access.Location.Path, .. options.LogOutputs];
         var otherPaths = settings.OfType<string>().Concat(options.Listeners.Select(listener => $"{listener.EndPoint}"));
@@ -67,7 +73,8 @@ internal static partial class UnusedVolume
 
     // A file of settings may lie beside the data; any other file shows another purpose. Subfolders may be the data of nodes.
     private static bool HoldsOnlyData(string path) => Directory.Exists(path)
-        && (StartChecks.WasUsed(path) || Directory.EnumerateFiles(path, "*", new EnumerationOptions()).All(IsSettingsFile));
+        && (StartChecks.WasUsed(path) || StartChecks.WasUsed(new MemberFolder(path).Folder)
+            || Directory.EnumerateFiles(path, "*", new EnumerationOptions()).All(IsSettingsFile));
 
     private static bool IsSettingsFile(string file) => Path.GetExtension(file) is ".yaml" or ".yml" or ".conf";
 

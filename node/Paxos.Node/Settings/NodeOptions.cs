@@ -45,7 +45,7 @@ internal sealed record NodeOptions
     /// <summary>How long the response to a ping may take; zero: no pings.</summary>
     public TimeSpan KeepAliveTimeout { get; init; }
 
-    /// <summary>The data folder; null when no role stores data.</summary>
+    /// <summary>The data folder; null when no role stores data. With etcd's flags it is <c>member</c> in etcd's data folder.</summary>
     public required string? Data { get; init; }
 
     /// <summary>The acceptors that the cluster is formed with.</summary>

@@ -87,7 +87,7 @@ public sealed class SnapshotTests : IDisposable
         var theirs = await ReadAllAsync(source);
         Assert.Equal(theirs.Header.Revision, ours.Header.Revision);
         Assert.Equal(theirs.Kvs, ours.Kvs);
-        Assert.False(Directory.Exists($"{data}/member"));
+        Assert.False(Directory.Exists($"{data}/member/snap"));
     }
 
     [Fact]

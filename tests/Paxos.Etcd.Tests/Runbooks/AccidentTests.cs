@@ -54,10 +54,10 @@ public sealed class AccidentTests : IDisposable
             $"--advertise-client-urls=http://{members.Endpoint(0)}");
 
         Assert.Contains("not a directory", etcd.Output, StringComparison.Ordinal);
-        File.Delete($"{members.DataOf(0)}/member");
+        File.Delete($"{members.DataOf(0)}/member/snap");
         Directory.CreateDirectory($"{members.DataOf(0)}/member/wal");
-        Assert.Contains("To continue with the node's data, move member/ away", await members.RefusalOfAsync(0), StringComparison.Ordinal);
-        Directory.Delete($"{members.DataOf(0)}/member", recursive: true);
+        Assert.Contains("move member/snap and member/wal away", await members.RefusalOfAsync(0), StringComparison.Ordinal);
+        Directory.Delete($"{members.DataOf(0)}/member/wal");
         await members.ServeAsync([0]);
         Assert.Equal("green", await members.GetAsync(0, "colour"));
     }
@@ -67,9 +67,9 @@ public sealed class AccidentTests : IDisposable
     {
         await members.ServeAsync(All, members.InitialCluster(All));
         var before = await members.EtcdctlAsync(0, "member", "list");
-        var file = $"{members.DataOf(0)}/member-urls.json";
+        var file = $"{members.DataOf(0)}/member/member-urls.json";
         bool IsSaved() => File.Exists(file) && File.ReadAllText(file).Contains(members.Endpoint(2), StringComparison.Ordinal);
-        await Wait.UntilAsync("the members are saved", () => IsSaved() && File.Exists($"{members.DataOf(1)}/members.txt"));
+        await Wait.UntilAsync("the members are saved", () => IsSaved() && File.Exists($"{members.DataOf(1)}/member/members.txt"));
 
         await members.KillAsync(All);
         await members.ServeAsync([0, 1]);

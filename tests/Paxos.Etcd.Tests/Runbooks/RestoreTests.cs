@@ -66,9 +66,27 @@ public sealed class RestoreTests : IDisposable
         await members.RestoreAsync(1);
         var joining = await members.RefusalOfAsync(1, members.InitialCluster(0, 1), Existing);
         Assert.Contains("names no members", joining, StringComparison.Ordinal);
-        File.Delete($"{members.DataOf(0)}/member");
+        File.Delete($"{members.DataOf(0)}/member/snap");
+        Directory.Move($"{members.DataOf(1)}/member/snap", $"{members.DataOf(0)}/member/snap");
+        Directory.Move($"{members.DataOf(1)}/member/wal", $"{members.DataOf(0)}/member/wal");
+        Assert.Contains("the files of a restore", await members.RefusalOfAsync(0), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task A_restored_member_folder_takes_the_place_of_the_nodes_own()
+    {
+        await SaveAsync([0]);
+        var saved = await members.GetAsync(0, "colour");
+        await members.EtcdctlAsync(0, "put", "colour", "after the backup");
+        await members.KillAsync(0);
+
+        await members.RestoreAsync(1);
+        Directory.Delete($"{members.DataOf(0)}/member", recursive: true);
         Directory.Move($"{members.DataOf(1)}/member", $"{members.DataOf(0)}/member");
-        Assert.Contains("member/ from a restore", await members.RefusalOfAsync(0), StringComparison.Ordinal);
+        await members.ServeAsync([0]);
+
+        Assert.Equal(saved, await members.GetAsync(0, "colour"));
+        Assert.Equal([$"{members.DataOf(0)}/member"], Directory.GetFileSystemEntries(members.DataOf(0)));
     }
 
     [LongFact]

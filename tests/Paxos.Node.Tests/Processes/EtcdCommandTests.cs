@@ -132,6 +132,42 @@ public sealed class EtcdCommandTests : IDisposable
     }
 
     [Fact]
+    public async Task The_folder_member_is_the_whole_member_also_after_an_upgrade()
+    {
+        var data = $"{folder}/Member.0.etcd";
+        await StopAfterAsync("kv/put", Pair);
+        Assert.Equal([$"{data}/member"], Directory.GetFileSystemEntries(data));
+
+        Directory.Move($"{data}/member", $"{folder}/copy");
+        Assert.Null((await StopAfterAsync("kv/range", Key))["kvs"]);
+
+        Directory.Delete($"{data}/member", recursive: true);
+        Directory.Move($"{folder}/copy", $"{data}/member");
+        Assert.NotNull((await StopAfterAsync("kv/range", Key))["kvs"]);
+
+        var own = await NodeRun.ToEndAsync(
+            NodeUnderTest.Path, "--name=a", "--role=acceptor", "--acceptors=a=127.0.0.1:1", $"--data={data}");
+        Assert.Contains($"give {data}/member as the data folder", own.Output + own.Error, StringComparison.Ordinal);
+
+        // The layout of version 0.8.
+        Directory.Move($"{data}/member", $"{folder}/copy");
+        Directory.Delete(data);
+        Directory.Move($"{folder}/copy", data);
+        File.Move($"{data}/snap", $"{data}/member");
+        Assert.NotNull((await StopAfterAsync("kv/range", Key))["kvs"]);
+        Assert.Equal([$"{data}/member"], Directory.GetFileSystemEntries(data));
+
+        async Task<JsonNode> StopAfterAsync(string path, string body)
+        {
+            var process = await StartAsync(0);
+            var response = await PostAsync(0, path, body);
+            process.Kill();
+            await process.WaitForExitAsync(limit.Token);
+            return response;
+        }
+    }
+
+    [Fact]
     public async Task It_never_starts_empty_beside_etcds_data()
     {
         Directory.CreateDirectory($"{folder}/data/member/snap");
@@ -166,7 +202,7 @@ public sealed class EtcdCommandTests : IDisposable
         string[] ids = [await JoinAsync(1), await JoinAsync(2)];
         await Wait.UntilAsync(
             "every member has saved all three",
-            () => Directory.GetDirectories(folder).Select(data => $"{data}/members.txt")
+            () => Directory.GetDirectories(folder).Select(data => $"{data}/member/members.txt")
                 .All(file => File.Exists(file) && File.ReadAllLines(file).Length >= 3),
             TimeLimits.Procedure);
 

@@ -1,27 +1,10 @@
 using Paxos.Node.Disk;
-using Paxos.Node.Settings.Etcd;
 
 namespace Paxos.Node.Backup.Restore;
 
 /// <summary>Files in the data folder whose existence records a fact across restarts.</summary>
 internal static class MarkerFiles
 {
-    /// <summary>
-    /// Creates a file where etcd expects its <c>member</c> folder, so that an etcd started here by mistake fails instead of serving an
-    /// empty store.
-    /// </summary>
-    /// <exception cref="DataFolderException">It cannot be written.</exception>
-    public static void BlockEtcd(string dataFolder)
-    {
-        if (!Path.Exists($"{dataFolder}/{EtcdFolder.Name}"))
-        {
-            Write(
-                dataFolder,
-                EtcdFolder.Name,
-                "This folder has the data of paxos-node, which etcd cannot read. This file keeps etcd from starting here.");
-        }
-    }
-
     /// <summary>Writes a marker file. Its text only explains it to whoever finds it.</summary>
     /// <exception cref="DataFolderException">It cannot be written.</exception>
     public static void Write(string dataFolder, string name, string explanation)

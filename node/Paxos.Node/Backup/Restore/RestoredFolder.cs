@@ -5,6 +5,7 @@ using Paxos.Backup.Origins;
 using Paxos.Backup.Reading;
 using Paxos.Backup.Storage;
 using Paxos.Node.Disk;
+using Paxos.Node.Disk.Linux;
 using Paxos.Node.Settings;
 using Paxos.Node.Settings.Etcd;
 using Paxos.Protocol.Log;
@@ -19,12 +20,10 @@ namespace Paxos.Node.Backup.Restore;
 /// <remarks>
 /// etcdutl leaves a bbolt database in <c>member/</c>, which this store must import into its own format. At startup <c>Open</c> validates
 /// it, and <c>Claim</c> marks the import as started. <c>Take</c> gives the state to the learner (the local replica of the store). Once that
-/// is durable, <c>Check</c> compares the store with the folder, and <c>MoveAside</c> renames <c>member/</c>.
+/// is durable, <c>Check</c> compares the store with the folder, and <c>MoveAside</c> puts the files away.
 /// </remarks>
 internal sealed class RestoredFolder
 {
-    private const string ImportMarkerName = $"{EtcdFolder.Name}/loading";
-
     private readonly NodeOptions options;
     private readonly long authRevision;
     private readonly long bump;
@@ -47,7 +46,7 @@ internal sealed class RestoredFolder
     public IReadOnlyList<string> Warnings { get; }
 
     /// <summary>Whether a node has already started to import it into this data folder.</summary>
-    public bool IsImportStarted => File.Exists($"{Data}/{ImportMarkerName}");
+    public bool IsImportStarted => File.Exists($"{Data}/{MemberFolder.ImportMarker}");
 
     private string Data => options.Data!;
 
@@ -59,7 +58,7 @@ internal sealed class RestoredFolder
     /// <exception cref="DataFolderException">It cannot be loaded as it is.</exception>
     public static RestoredFolder? Open(NodeOptions options, WorkProgress progress) => !options.IsEtcd ? null : WrapErrors(options, () =>
     {
-        var manifest = RestoreManifest.Read($"{options.Data}/{EtcdFolder.Name}");
+        var manifest = RestoreManifest.Read(options.Data!);
         var raftSnapshot = EtcdFolder.FindRestoreMark(options.Data!);
         return manifest is null && raftSnapshot is null ? null : Read(options, progress, index =>
         {
@@ -72,7 +71,7 @@ internal sealed class RestoredFolder
     });
 
     /// <summary>Records on disk that the import has started.</summary>
-    public void Claim() => MarkerFiles.Write(Data, ImportMarkerName, "paxos-node loads this folder into the data beside it.");
+    public void Claim() => MarkerFiles.Write(Data, MemberFolder.ImportMarker, "paxos-node loads snap/db into the data beside it.");
 
     /// <summary>
     /// Returns the restored state for the learner. An Origin identifies such a state; Decided is the one the cluster agreed on.
@@ -96,20 +95,16 @@ internal sealed class RestoredFolder
             : Mismatch($"it has {store.KeyCount} keys at revision {store.Revision}, and the auth revision {store.Access.State.Revision}");
     }
 
-    /// <summary>Renames etcd's files, so that neither this program nor etcd starts from them again.</summary>
-    /// <returns>Their new folder.</returns>
-    public string MoveAside() => WrapErrors(options, () =>
+    /// <inheritdoc cref="MemberFolder.SetImportAside"/>
+    public string MoveAside()
     {
         preloaded = null;
-        var target = Enumerable.Range(1, int.MaxValue).Select(number => $"{Data}/member.loaded-{number}").First(it => !Path.Exists(it));
-        Directory.Move($"{Data}/member", target);
-        MarkerFiles.BlockEtcd(Data);
-        return target;
-    });
+        return MemberFolder.At(Data).SetImportAside();
+    }
 
     private static TResult Read<TResult>(NodeOptions options, WorkProgress progress, Func<BackupIndex, TResult> use)
     {
-        using var file = File.OpenHandle($"{options.Data}/member/snap/db");
+        using var file = File.OpenHandle($"{options.Data}/snap/db");
         return use(EtcdImport.ReadIndex(new FileRegion(file, 0, RandomAccess.GetLength(file)), progress));
     }
 
@@ -121,13 +116,13 @@ internal sealed class RestoredFolder
         }
         catch (BackupException failure)
         {
-            throw new DataFolderException($"{options.Data}/member cannot be used. {failure.Message}", failure);
+            throw new DataFolderException($"{options.Data} cannot be used. {failure.Message}", failure);
         }
         catch (Exception failure) when (failure is InvalidDataException or InvalidProtocolBufferException or IOException
             or UnauthorizedAccessException)
         {
             throw new DataFolderException(
-                $"{options.Data}/member/snap/db cannot be read: {failure.Message.TrimEnd('.')}. Check that no etcd runs on it and that "
+                $"{options.Data}/snap/db cannot be read: {failure.Message.TrimEnd('.')}. Check that no etcd runs on it and that "
                 + "the node's user owns it. If it is damaged, restore the snapshot into a new folder.",
                 failure);
         }
@@ -149,7 +144,7 @@ internal sealed class RestoredFolder
         return largest <= Math.Max(options.MaxRequestBytes, NodeOptions.DefaultMaxRequestBytes)
             ? OriginSource.Offer(store, new Origin(0, Slot.None, Revision, hash, Revision + bump))
             : throw new DataFolderException(
-                $"The store in {Data}/member has a key-value pair of {largest} bytes, "
+                $"The store in {Data} has a key-value pair of {largest} bytes, "
                 + $"and --max-request-bytes is {options.MaxRequestBytes}. Raise that on all members, "
                 + $"to {StoreLimits.EntryBytesMax} at most.");
     }
@@ -157,5 +152,5 @@ internal sealed class RestoredFolder
     private DataFolderException Mismatch(string actualState) => new(
         $"member/ has {KeyCount} keys of revision {Revision}, but the cluster did not start with them or with its users; {actualState}. "
         + "To restore, stop all members and give each a new folder from the same snapshot. To continue with the cluster's data, "
-        + "move member/ away.");
+        + "move member/ away, and start this member with --initial-cluster-state=existing.");
 }

@@ -35,10 +35,9 @@ internal sealed class DataFolder : IDisposable
         try
         {
             Create(folder);
-            var file = LinuxDisk.OpenFile(Path.Combine(folder, LockName), LibC.ReadWrite | LibC.CreateIfMissing);
+            var file = Lock(folder);
             try
             {
-                TakeLock(file, folder);
                 return new DataFolder(folder, LinuxDisk.OpenFolder(folder), file);
             }
             catch
@@ -53,21 +52,25 @@ internal sealed class DataFolder : IDisposable
         }
     }
 
-    public void Dispose()
+    /// <summary>Locks an existing folder until the result is disposed.</summary>
+    /// <exception cref="DataFolderException">It is open in another process.</exception>
+    public static LinuxDiskFile Lock(string folder)
     {
-        releaser.Dispose();
-        handle.Dispose();
-        lockFile.Unlock();
-        lockFile.Dispose();
+        var file = LinuxDisk.OpenFile(Path.Combine(folder, LockName), LibC.ReadWrite | LibC.CreateIfMissing);
+        try
+        {
+            TakeLock(file, folder);
+            return file;
+        }
+        catch
+        {
+            file.Dispose();
+            throw;
+        }
     }
 
-    // EROFS is a configuration error if the folder was never used (no lock file) or is deliberately mounted read-only. Otherwise the kernel
-    // remounted it after an I/O error, which means that the disk has failed.
-    private static bool IsReadOnlyOnPurpose(DiskException failure, string folder) => failure.Errno is Errno.EROFS
-        && (!File.Exists(Path.Combine(folder, LockName))
-            || MountTable.IsMountedReadOnly(File.ReadLines(MountTable.Path), folder));
-
-    private static void Create(string folder)
+    /// <summary>Durably creates a folder, given by its absolute path, and those above it.</summary>
+    public static void Create(string folder)
     {
         if (File.Exists(folder))
         {
@@ -92,6 +95,20 @@ internal sealed class DataFolder : IDisposable
             LinuxDisk.SyncFolder(Path.GetDirectoryName(path)!);
         }
     }
+
+    public void Dispose()
+    {
+        releaser.Dispose();
+        handle.Dispose();
+        lockFile.Unlock();
+        lockFile.Dispose();
+    }
+
+    // EROFS is a configuration error if the folder was never used (no lock file) or is deliberately mounted read-only. Otherwise the kernel
+    // remounted it after an I/O error, which means that the disk has failed.
+    private static bool IsReadOnlyOnPurpose(DiskException failure, string folder) => failure.Errno is Errno.EROFS
+        && (!File.Exists(Path.Combine(folder, LockName))
+            || MountTable.IsMountedReadOnly(File.ReadLines(MountTable.Path), folder));
 
     private static void TakeLock(LinuxDiskFile file, string folder)
     {

@@ -111,6 +111,22 @@ internal static partial class LibC
     [LibraryImport("libc", EntryPoint = "_exit")]
     public static partial void Exit(int status);
 
+    /// <summary>Swaps two names atomically; false if the system or the file system cannot, or for any other failure.</summary>
+    public static bool TryExchange(string one, string other)
+    {
+        const int WorkingFolder = -100;
+        const uint Exchange = 2;
+        try
+        {
+            return RenameAt(WorkingFolder, one, WorkingFolder, other, Exchange) == 0;
+        }
+        catch (EntryPointNotFoundException)
+        {
+            // Older versions of musl lack the call.
+            return false;
+        }
+    }
+
     /// <summary>The exception for the call that just failed on this thread.</summary>
     public static DiskException Failure(string operation, string path) => Failure(operation, path, Marshal.GetLastPInvokeError());
 
@@ -125,4 +141,7 @@ internal static partial class LibC
             throw Failure(operation, path);
         }
     }
+
+    [LibraryImport("libc", EntryPoint = "renameat2", StringMarshalling = StringMarshalling.Utf8)]
+    private static partial int RenameAt(int fromFolder, string from, int toFolder, string to, uint flags);
 }

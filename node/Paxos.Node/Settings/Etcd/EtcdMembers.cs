@@ -1,6 +1,7 @@
 using System.IO.Hashing;
 using System.Net;
 using System.Text;
+using Paxos.Node.Disk.Linux;
 
 namespace Paxos.Node.Settings.Etcd;
 
@@ -19,17 +20,16 @@ internal sealed class EtcdMembers
     private readonly GivenFlags flags;
 
     /// <param name="listenUrls">Where this member listens for the others.</param>
-    /// <param name="data">The data folder.</param>
-    public EtcdMembers(GivenFlags flags, IReadOnlyList<EtcdUrl> listenUrls, string data)
+    public EtcdMembers(GivenFlags flags, IReadOnlyList<EtcdUrl> listenUrls, MemberFolder data)
     {
         this.flags = flags;
         var name = AddName(flags.Text("name"));
         var listed = ReadInitialCluster();
         var saved = MembersFile.Read(data, flags.Warnings);
         IsJoining = flags.Text("initial-cluster-state").Equals("existing", StringComparison.OrdinalIgnoreCase);
-        if (EtcdFolder.ReadMembers(data) is { } restored)
+        if (EtcdFolder.ReadMembers(data.Folder) is { } restored)
         {
-            listed = ChooseRestored(restored, listed, name, data);
+            listed = ChooseRestored(restored, listed, name, data.Folder);
             IsJoining = false;
         }
 
@@ -127,11 +127,10 @@ internal sealed class EtcdMembers
     // Chooses between the restored folder's member list, which etcd always uses, and --initial-cluster, which applies if the restore named
     // no members. A one-member folder with more members in the flag is an error: each member would form its own cluster.
     private List<NamedEndpoint> ChooseRestored(
-        List<(string Name, string Url)> restored, List<NamedEndpoint> listed, string name, string data)
+        List<(string Name, string Url)> restored, List<NamedEndpoint> listed, string name, string folder)
     {
         const string Advice = "Restore each member's folder with its --name, its --initial-advertise-peer-urls "
             + "and the same --initial-cluster";
-        var folder = $"{data}/{EtcdFolder.Name}";
         var names = string.Join(", ", restored.Select(member => member.Name));
         var listsOnlySelf = listed.TrueForAll(node => node.Name == name);
         if (restored is [] or [("default", "http://localhost:2380")] || (restored.Count == 1 && listsOnlySelf))

@@ -1,5 +1,6 @@
 using System.Net;
 using Paxos.Api.Text;
+using Paxos.Node.Disk.Linux;
 using Paxos.Protocol;
 
 namespace Paxos.Node.Settings.Etcd;
@@ -37,7 +38,8 @@ internal sealed class EtcdOptionsReader
         RejectFlagOnlySettings();
         var data = flags.Has("data-dir") ? flags.Text("data-dir") : $"{flags.Text("name")}.etcd";
         var listeners = new EtcdListeners(flags);
-        var members = new EtcdMembers(flags, listeners.Peers, data);
+        var folder = new MemberFolder(data);
+        var members = new EtcdMembers(flags, listeners.Peers, folder);
         var advertised = EtcdUrl.ReadAll(flags, "advertise-client-urls").FindAll(url => url.Port != 0);
         var format = Choose("log-format", ("json", LogFormat.Zap), ("console", LogFormat.Text));
         Set("initial-cluster-state", SettingTable.JoinOnly, members.IsJoining ? "true" : "false");
@@ -59,6 +61,7 @@ internal sealed class EtcdOptionsReader
         return flags.Errors.Messages.Count > 0 ? null : options with
         {
             IsEtcd = true,
+            Data = folder.Folder,
             HasPeerSockets = listeners.Peers[0].IsPeerSocket,
 
             // TrimCopies is how many learners must have a slot in a snapshot before acceptors delete it from the log.

@@ -1,5 +1,6 @@
 using System.Text;
 using Paxos.Api.Files;
+using Paxos.Node.Disk.Linux;
 
 namespace Paxos.Node.Settings.Etcd;
 
@@ -15,9 +16,10 @@ internal static class MembersFile
     private const int BytesMax = 64 << 10;
 
     /// <summary>The members; none before the first start, or if the file is unusable.</summary>
-    public static IReadOnlyList<NamedEndpoint> Read(string data, List<string> warnings)
+    public static IReadOnlyList<NamedEndpoint> Read(MemberFolder member, List<string> warnings)
     {
-        var path = Path.Combine(data, Name);
+        // The settings are read before an older version's files are moved.
+        var path = Path.Combine(Path.Exists($"{member.Folder}/{Name}") || !member.HasOlderData ? member.Folder : member.Parent, Name);
         try
         {
             if (!File.Exists(path))

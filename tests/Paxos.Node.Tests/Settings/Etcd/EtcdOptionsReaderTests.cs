@@ -17,7 +17,7 @@ public sealed class EtcdOptionsReaderTests : IDisposable
     {
         var options = Read("");
 
-        Assert.Equal(("default", "default.etcd", 4), (options.Name, options.Data, options.Roles.Count));
+        Assert.Equal(("default", "default.etcd/member", 4), (options.Name, options.Data, options.Roles.Count));
         Assert.Equal(["127.0.0.1:2380 Peers", "127.0.0.1:2379 Web, Clients"], Listeners(options));
         Assert.Equal(["default=localhost:2380"], Members(options));
         Assert.Equal(["http://localhost:2379"], options.AdvertiseClientUrls);
@@ -133,7 +133,9 @@ public sealed class EtcdOptionsReaderTests : IDisposable
 
         var options = Read($"ETCD_CONFIG_FILE={folder}/etcd.yml ETCD_DATA_DIR=other --max-txn-ops=1");
 
-        Assert.Equal(("filed.etcd", 128, 5.0), (options.Data, options.MaxTxnOps, options.WatchProgressNotifyInterval.TotalSeconds));
+        Assert.Equal(
+            ("filed.etcd/member", 128, 5.0),
+            (options.Data, options.MaxTxnOps, options.WatchProgressNotifyInterval.TotalSeconds));
         Assert.Equal(["stdout", "a"], options.LogOutputs);
         Assert.EndsWith("--max-txn-ops, ETCD_DATA_DIR.", Assert.Single(options.Warnings), StringComparison.Ordinal);
     }
@@ -188,7 +190,7 @@ public sealed class EtcdOptionsReaderTests : IDisposable
     [InlineData("--initial-cluster=b=http://moved:1", "b=moved:1")]
     public void A_restart_takes_the_members_from_the_data_folder(string flags, string other)
     {
-        MembersFile.Write(folder, ["a=a:2380", "b=b:1"]);
+        MembersFile.Write(Directory.CreateDirectory($"{folder}/member").FullName, ["a=a:2380", "b=b:1"]);
 
         Assert.Equal(["a=a:2380", other], Members(Read($"--name=a --data-dir={folder} {flags}")));
     }
@@ -197,7 +199,7 @@ public sealed class EtcdOptionsReaderTests : IDisposable
     public void Only_a_member_that_forms_a_cluster_requires_its_token()
     {
         const string Joining = "--initial-cluster=default=http://a:1,b=http://b:1 --initial-cluster-state=existing";
-        MembersFile.Write(folder, ["default=a:1"]);
+        MembersFile.Write(Directory.CreateDirectory($"{folder}/member").FullName, ["default=a:1"]);
         string[] starts = ["", $"--data-dir={folder}", $"{Joining} --initial-cluster-token=a", Joining];
 
         Assert.Equal([true, false, false, null], starts.Select(start => Read(start).Token?.IsRequired));
@@ -206,7 +208,7 @@ public sealed class EtcdOptionsReaderTests : IDisposable
     [Fact]
     public void A_damaged_list_of_members_gives_way_to_the_flags()
     {
-        MembersFile.Write(folder, ["a=a:1", "b"]);
+        MembersFile.Write(Directory.CreateDirectory($"{folder}/member").FullName, ["a=a:1", "b"]);
 
         var options = Read($"--data-dir={folder}");
 
@@ -237,7 +239,7 @@ public sealed class EtcdOptionsReaderTests : IDisposable
         var options = Read(start);
 
         Assert.Equal(isLoopback, IPAddress.IsLoopback(((IPEndPoint)options.Listeners[1].EndPoint).Address));
-        Assert.Equal("default.etcd", options.Data);
+        Assert.Equal("default.etcd/member", options.Data);
         Assert.Empty(options.Warnings);
     }
 
