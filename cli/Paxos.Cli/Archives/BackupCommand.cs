@@ -108,11 +108,19 @@ internal static class BackupCommand
             };
             using var archive = await arguments.OpenAsync(parsed, context, cancellationToken);
             point = await arguments.CompleteAsync(point, parsed, context, cancellationToken);
+
+            // The cluster is asked first, so that the archive must have whatever it calls archived.
+            var state = point is { Running: null } or { Backup: not null } ? null : await context.QueryAsync(
+                async (channel, options) => await channel.Backups.GetArchiveAsync(new GetArchiveRequest(), options), cancellationToken);
             var clock = Stopwatch.StartNew();
             var verification = await ArchiveArguments.RunAsync(
                 context,
                 it => RestoreForecast.Verify(archive, point, context.Environment.Time, it, context.WriteWarning),
                 cancellationToken);
+            if (state is not null && point.Running == verification.History)
+            {
+                verification = verification with { Shortfall = FindShortfall(state, verification) };
+            }
 
             // Proven counts the base backups that match a replay of the log onto the previous backup.
             var document = new JsonObject
@@ -121,6 +129,7 @@ internal static class BackupCommand
                 ["timeline"] = $"{verification.History.Timeline:x8}",
                 ["good"] = verification.IsGood,
                 ["verdict"] = verification.Verdict is { } verdict ? ArchiveListing.ToJson(verdict) : null,
+                ["shortfall"] = verification.Shortfall,
                 ["provenBackups"] = verification.Proven,
                 ["revisions"] = verification.Revisions,
                 ["damage"] = new JsonArray([.. verification.Damage.Select(sentence => (JsonNode)sentence)]),
@@ -134,8 +143,20 @@ internal static class BackupCommand
 
             if (!verification.IsGood)
             {
-                throw CommandFailure.Rejected($"A restore would not give the newest state: {verification.Verdict?.Outcome}.");
+                var reason = verification.Verdict is { IsRestorable: false } failed ? $"{failed.Outcome}" : "the archive is behind";
+                throw CommandFailure.Rejected($"A restore would not give the newest state: {reason}.");
             }
         });
     }
+
+    // A learner before 0.9.0 reports only failures.
+    private static string? FindShortfall(ArchiveState state, Verification verification) => state switch
+    {
+        { Stall: not "" } => PrintableText.FromText(state.Stall),
+        { Failure: not "" } => PrintableText.FromText($"{state.Learner}: {state.Failure}"),
+        _ when state.ArchivedSlot > verification.End.Number =>
+            $"It ends at slot {verification.End}, and the cluster has uploaded up to slot {state.ArchivedSlot}. "
+            + "Check that this is the cluster's archive and not a copy. If it is, run 'paxosctl backup now --wait'.",
+        _ => null,
+    };
 }

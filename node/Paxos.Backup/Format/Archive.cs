@@ -57,6 +57,22 @@ public sealed partial class Archive(IObjectStore store, ArchiveKeys keys, string
 
     internal IEnumerable<string> List(string folder, string after = "") => StoreUnlessCancelled().List(folder, after);
 
+    internal IEnumerable<(string Name, long? Bytes)> ListWithSizes(string folder, string after = "") =>
+        StoreUnlessCancelled().ListWithSizes(folder, after);
+
+    /// <summary>Reads an object and checks its checksum. One that is gone is not damaged: retention may have deleted it.</summary>
+    internal bool IsDamaged(string name)
+    {
+        try
+        {
+            return StoreUnlessCancelled().Read(name) is { } stored && !ObjectCodec.IsIntact(name, stored);
+        }
+        catch (DamagedArchiveException)
+        {
+            return true;
+        }
+    }
+
     internal void Delete(string name) => StoreUnlessCancelled().Delete(name);
 
     /// <returns>The object's size.</returns>

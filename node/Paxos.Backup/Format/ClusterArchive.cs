@@ -40,6 +40,9 @@ public sealed partial class ClusterArchive(Archive archive, HistoryId id)
 
     internal ArchiveKeys Keys => archive.Keys;
 
+    /// <summary>What an uploader knows of the objects' sizes; null for a reader.</summary>
+    internal ObjectSizes? Sizes { get; init; }
+
     public static int CountParts(SnapshotManifest manifest) => ((manifest.Chunks.Count - 1) / ChunksPerPart(manifest)) + 1;
 
     /// <summary>The indexes of the snapshot chunks in a part. A base backup is stored as parts: objects of several chunks each.</summary>
@@ -50,23 +53,8 @@ public sealed partial class ClusterArchive(Archive archive, HistoryId id)
     public List<BaseName> ListBases() => [.. List(Manifests, BaseName.Parse)];
 
     /// <summary>The segments that end at or after a slot, ordered by first slot. Segments of different learners may overlap.</summary>
-    public IEnumerable<SegmentName> ListSegments(Slot from)
-    {
-        var lookahead = new PriorityQueue<SegmentName, (Slot First, Slot Last)>();
-        foreach (var name in List(Log, SegmentName.Parse, after: NameFields.Format(from)))
-        {
-            lookahead.Enqueue(name, (name.First, name.Last));
-            if (lookahead.Count > SegmentsAheadMax)
-            {
-                yield return lookahead.Dequeue();
-            }
-        }
-
-        while (lookahead.Count > 0)
-        {
-            yield return lookahead.Dequeue();
-        }
-    }
+    public IEnumerable<SegmentName> ListSegments(Slot from) =>
+        SortByFirstSlot(List(Log, SegmentName.Parse, after: NameFields.Format(from)), name => name);
 
     /// <summary>The verification records, ordered by last slot because the verifier's clock may be wrong.</summary>
     public List<CheckName> ListChecks() =>
@@ -94,15 +82,11 @@ public sealed partial class ClusterArchive(Archive archive, HistoryId id)
     public string PathOf(SegmentName name) => folder + Log + name;
 
     /// <summary>For each part of a base backup, whether it exists in the archive.</summary>
-    public bool[] FindParts(SnapshotManifest manifest)
-    {
-        var names = archive.List(PartsOf(manifest)).ToHashSet(StringComparer.Ordinal);
-        return [.. Enumerable.Range(0, CountParts(manifest)).Select(part => names.Contains(NameOf(part)))];
-    }
+    public bool[] FindParts(SnapshotManifest manifest) => Array.ConvertAll(ListParts(manifest), part => part is not null);
 
     // Writes one part of a base backup. Like the other write methods, it returns the bytes stored.
     public int WritePart(SnapshotManifest manifest, int part, ReadOnlySpan<byte> chunks) =>
-        archive.Write(PartsOf(manifest) + NameOf(part), chunks);
+        WriteSized(PartsOf(manifest) + NameOf(part), manifest.Slot, chunks);
 
     /// <summary>Completes a base backup. All its parts must already be written.</summary>
     public int WriteManifest(BaseName name, SnapshotManifest manifest) => archive.Write(PathOf(name), manifest.Bytes.Span);
@@ -115,7 +99,7 @@ public sealed partial class ClusterArchive(Archive archive, HistoryId id)
             scratch.Varint(NameFields.Of(name.Date) - NameFields.Of(date)).Bytes(batch.Bytes.Span);
         }
 
-        return archive.Write(PathOf(name), scratch.Written);
+        return WriteSized(PathOf(name), name.Last, scratch.Written);
     }
 
     // These metadata objects carry their data in their names, so their content is a placeholder.
@@ -186,6 +170,27 @@ public sealed partial class ClusterArchive(Archive archive, HistoryId id)
         return Slot.Max(earlier.First, later.First) <= overlapEnd && ReadHash(earlier, overlapEnd) != ReadHash(later, overlapEnd);
     }
 
+    /// <summary>Like <see cref="ListSegments"/>, with the size of each.</summary>
+    internal IEnumerable<(SegmentName Name, ListedObject Listed)> ListSizedSegments(Slot start) => SortByFirstSlot(
+        from entry in archive.ListWithSizes(folder + Log, NameFields.Format(start))
+        let name = SegmentName.Parse(entry.Name)
+        where name is not null
+        select (Name: name, new ListedObject(PathOf(name), new(name.First, name.Last), entry.Bytes)),
+        entry => entry.Name);
+
+    /// <summary>The parts of a base backup, with null for each that is missing.</summary>
+    internal ListedObject?[] ListParts(SnapshotManifest manifest)
+    {
+        var path = PartsOf(manifest);
+        var sizes = archive.ListWithSizes(path).ToLookup(entry => entry.Name, entry => entry.Bytes, StringComparer.Ordinal);
+        return [.. Enumerable.Range(0, CountParts(manifest)).Select(NameOf).Select(name =>
+            sizes.Contains(name) ? new ListedObject(path + name, new(manifest.Slot, manifest.Slot), sizes[name].First()) : null)];
+    }
+
+    /// <summary>One of these objects that is cut off; null if none is found. A reader looks only for empty ones.</summary>
+    internal ListedObject? FindCutOff(IEnumerable<ListedObject> objects) =>
+        (Sizes ?? new()).FindCutOff(objects.Where(it => Sizes is not null || it.IsTooSmall), archive.IsDamaged);
+
     internal List<HistoryTag> ListTags() => ReadMarkerAndTags().Tags;
 
     /// <summary>They share a folder, so that an audit needs one request for both.</summary>
@@ -220,6 +225,31 @@ public sealed partial class ClusterArchive(Archive archive, HistoryId id)
     private static int ChunksPerPart(SnapshotManifest manifest) => ObjectBytes / manifest.ChunkBytes;
 
     private static string NameOf(int part) => part.ToString("D6", CultureInfo.InvariantCulture);
+
+    private static IEnumerable<TEntry> SortByFirstSlot<TEntry>(IEnumerable<TEntry> entries, Func<TEntry, SegmentName> nameOf)
+    {
+        var lookahead = new PriorityQueue<TEntry, (Slot First, Slot Last)>();
+        foreach (var entry in entries)
+        {
+            lookahead.Enqueue(entry, (nameOf(entry).First, nameOf(entry).Last));
+            if (lookahead.Count > SegmentsAheadMax)
+            {
+                yield return lookahead.Dequeue();
+            }
+        }
+
+        while (lookahead.Count > 0)
+        {
+            yield return lookahead.Dequeue();
+        }
+    }
+
+    private int WriteSized(string path, Slot slot, ReadOnlySpan<byte> content)
+    {
+        var bytes = archive.Write(path, content);
+        Sizes?.Record(path, slot, bytes);
+        return bytes;
+    }
 
     private IEnumerable<TName> List<TName>(string kind, Func<string, TName?> parse, string after = "")
         where TName : class => archive.List(folder + kind, after).Select(parse).OfType<TName>();

@@ -13,6 +13,9 @@ namespace Paxos.Backup.Format;
 /// </summary>
 public sealed partial class ObjectCodec(ArchiveKeys keys)
 {
+    /// <summary>The size of an object without content.</summary>
+    internal const int StoredBytesMin = HeaderBytes + TagBytes + ChecksumBytes;
+
     private const uint Version = 1;
     private const int VersionOffset = 8;
     private const int LengthOffset = 12;
@@ -57,8 +60,7 @@ public sealed partial class ObjectCodec(ArchiveKeys keys)
     /// <exception cref="BackupException">It is damaged, of a newer format, or needs another key.</exception>
     public byte[] Decode(string name, Span<byte> stored)
     {
-        // The checksum needs no key and is the same in every format, so damage is never reported as a wrong key or version.
-        if (stored.Length < HeaderBytes + TagBytes + ChecksumBytes || !stored.StartsWith(Magic) || !stored.EndsWith(Checksum(name, stored)))
+        if (!IsIntact(name, stored))
         {
             throw new DamagedArchiveException($"{name} is damaged: its checksum does not match its content and name.");
         }
@@ -91,6 +93,10 @@ public sealed partial class ObjectCodec(ArchiveKeys keys)
             ? content
             : throw new DamagedArchiveException($"{name} is damaged: it cannot be decompressed.");
     }
+
+    /// <summary>The checksum needs no key and is the same in every format, so damage is never taken for a wrong key or version.</summary>
+    internal static bool IsIntact(string name, ReadOnlySpan<byte> stored) =>
+        stored.Length >= StoredBytesMin && stored.StartsWith(Magic) && stored.EndsWith(Checksum(name, stored));
 
     // The associated data includes the name, so that one object cannot be substituted for another.
     private static byte[] AssociatedData(string name, ReadOnlySpan<byte> stored) =>

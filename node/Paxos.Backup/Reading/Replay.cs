@@ -179,7 +179,7 @@ public sealed partial class Replay
                 return true;
             }
 
-            var revisionBefore = State.Store.Revision;
+            var replayedBefore = State.RevisionsReplayed;
             Date = date;
             try
             {
@@ -195,7 +195,7 @@ public sealed partial class Replay
 
             // Frees the batch's decoded commands.
             batch.ForgetCommands();
-            progress.Add(batch.Bytes.Length, State.Store.Revision - revisionBefore);
+            progress.Add(batch.Bytes.Length, State.RevisionsReplayed - replayedBefore);
             if (HasReached(target))
             {
                 return true;

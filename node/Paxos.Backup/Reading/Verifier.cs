@@ -15,11 +15,18 @@ public sealed record Verification(int Proven, long Revisions, IReadOnlyList<stri
     /// <summary>What a restore of the newest state would meet; null if that was not judged.</summary>
     internal ArchiveVerdict? Verdict { get; init; }
 
-    internal bool IsGood => Damage.Count == 0 && Verdict?.IsRestorable != false;
+    /// <summary>The last slot that the history had.</summary>
+    internal Slot End { get; init; }
+
+    /// <summary>Why the archive lacks the newest state of its running cluster; null if it does not, or no cluster was asked.</summary>
+    internal string? Shortfall { get; init; }
+
+    internal bool IsGood => Damage.Count == 0 && Verdict?.IsRestorable != false && Shortfall is null;
 
     /// <summary>The result as text for the user.</summary>
     public string Describe(TimeSpan took) => (Damage.Count > 0 ? string.Join('\n', Damage)
         : Verdict is { IsRestorable: false } ? $"No damage was found in the replay. {Verdict.Sentence}"
+        : Shortfall is not null ? $"No damage was found in the replay, but the archive lacks the cluster's newest state. {Shortfall}"
         : $"The archive is good. Revisions replayed: {Revisions}, in {took.TotalSeconds:0.0} s. Backups proven by the log: {Proven}.")
         + $" Cluster: {History}.";
 }
@@ -81,6 +88,7 @@ public sealed class Verifier
         return new Verification(verifier.matchedBackups, verifier.revisions, verifier.damage.ConvertAll(it => it.Sentence))
         {
             History = history.Id,
+            End = history.End,
             Verdict = verifier.endsInCopy ? ArchiveVerdict.OfCopy(history.Id, verifier.hasCompleteState) : null,
         };
     }
@@ -149,7 +157,7 @@ public sealed class Verifier
         }
 
         var first = current.State.AppliedTo.Next;
-        var revisionBefore = current.State.Store.Revision;
+        var replayedBefore = current.State.RevisionsReplayed;
         try
         {
             replay = current.ApplyTo(target) ? current : null;
@@ -166,7 +174,7 @@ public sealed class Verifier
         }
 
         ruledOut.Add((CheckKind.DamagedLog, new SlotRange(first, current.State.AppliedTo)));
-        revisions += current.State.Store.Revision - revisionBefore;
+        revisions += current.State.RevisionsReplayed - replayedBefore;
         TrackCopy(current);
     }
 

@@ -81,6 +81,9 @@ public sealed class FolderStore(string root) : IObjectStore
         }
     }
 
+    public IEnumerable<(string Name, long? Bytes)> ListWithSizes(string folder, string after = "") => List(folder, after).Select(name =>
+        (name, WrapIoErrors("listed", folder + name, path => new FileInfo(path) is { Exists: true } file ? file.Length : (long?)null)));
+
     public void Delete(string name) => WrapIoErrors("deleted", name, path =>
     {
         // Empty folders are removed, since S3 has no empty folders. Temporary files of killed writers are cleaned up too.

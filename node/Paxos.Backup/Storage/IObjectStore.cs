@@ -21,6 +21,10 @@ public interface IObjectStore : IDisposable
     /// <returns>Read page by page while it is enumerated.</returns>
     public IEnumerable<string> List(string folder, string after = "");
 
+    /// <summary>Like <see cref="List"/>, with each object's size; that is null for a subfolder, or if the store does not tell.</summary>
+    public IEnumerable<(string Name, long? Bytes)> ListWithSizes(string folder, string after = "") =>
+        List(folder, after).Select(name => (name, (long?)null));
+
     /// <summary>Deletes an object if it is there.</summary>
     public void Delete(string name);
 }

@@ -88,8 +88,10 @@ public sealed partial class S3Store : IObjectStore
         }
     });
 
+    public IEnumerable<string> List(string folder, string after = "") => ListWithSizes(folder, after).Select(entry => entry.Name);
+
     /// <remarks>A page is requested when the enumeration reaches it, so that is where failures are thrown.</remarks>
-    public IEnumerable<string> List(string folder, string after = "")
+    public IEnumerable<(string Name, long? Bytes)> ListWithSizes(string folder, string after = "")
     {
         var prefix = location.Path + folder;
         var request = new ListObjectsV2Request
@@ -115,11 +117,12 @@ public sealed partial class S3Store : IObjectStore
             // The token has the position, and some servers refuse a request with both.
             request.StartAfter = null;
             var names = keys.Union(page.CommonPrefixes ?? []).Where(key => key.Length > prefix.Length).Select(key => key[prefix.Length..]);
+            var sizes = (page.S3Objects ?? []).ToLookup(entry => entry.Key, entry => entry.Size);
 
             // If StartAfter names a subfolder, S3 lists it again, because the objects in it sort after its name.
             foreach (var name in names.Where(name => string.CompareOrdinal(name, after) > 0).Order(StringComparer.Ordinal))
             {
-                yield return name;
+                yield return (name, sizes[prefix + name].FirstOrDefault());
             }
         }
         while (request.ContinuationToken is not null);

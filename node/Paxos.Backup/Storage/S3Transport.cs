@@ -65,6 +65,8 @@ internal sealed class S3Transport(TimeSpan connectTimeout, SslClientAuthenticati
             var response = await base.SendAsync(request, cancellationToken);
             try
             {
+                // An ETag is opaque, but the SDK takes it for the content's MD5. Every archive object contains its own checksum.
+                response.Headers.Remove("ETag");
                 if (!IsObjectDownload(request, response))
                 {
                     await response.Content.LoadIntoBufferAsync(DocumentBytesMax, cancellationToken);

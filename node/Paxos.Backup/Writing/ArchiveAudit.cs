@@ -11,13 +11,15 @@ namespace Paxos.Backup.Writing;
 /// </summary>
 /// <remarks>
 /// A learner runs this before it uploads, and periodically afterwards. The constructor does all the work: it scans the log segments for
-/// gaps and conflicting overlaps, checks that the newest base backup is complete, and adds the damage that <c>paxosctl backup verify</c>
-/// has recorded. Damage is reported in <c>Tail</c>, and leads to a new base backup.
+/// gaps and conflicting overlaps, checks that the newest base backup is complete and that no object is cut off, and adds the damage that
+/// <c>paxosctl backup verify</c> has recorded. Damage is reported in <c>Tail</c>, and leads to a new base backup.
 /// </remarks>
 internal sealed class ArchiveAudit
 {
     private readonly ClusterArchive history;
     private readonly IReadOnlySet<(SegmentName, SegmentName)> verifiedOverlaps;
+    private readonly List<ListedObject> neededSegments = [];
+    private List<ListedObject> neededParts = [];
 
     public ArchiveAudit(ClusterArchive history)
         : this(history, knownBase: null, new HashSet<(SegmentName, SegmentName)>())
@@ -45,6 +47,7 @@ internal sealed class ArchiveAudit
             Bases.Remove(name);
         }
 
+        FindCutOff();
         Bases.RemoveAll(name => name.IsDamaged(Checks));
         AddVerifiedDamage();
     }
@@ -63,6 +66,9 @@ internal sealed class ArchiveAudit
 
     /// <summary>The records left by <c>paxosctl backup verify</c>.</summary>
     public List<CheckName> Checks { get; }
+
+    /// <summary>The record of an object that this audit has found cut off. It is in <see cref="Checks"/>, but not in the archive.</summary>
+    public CheckName? NewDamage { get; private set; }
 
     /// <summary>The base backups without known damage.</summary>
     public List<BaseName> Bases { get; }
@@ -86,8 +92,13 @@ internal sealed class ArchiveAudit
     {
         SegmentName? furthest = null;
         var newestBase = Tail.Base;
-        foreach (var name in history.ListSegments(newestBase?.Slot ?? Slot.None))
+        foreach (var (name, listed) in history.ListSizedSegments(newestBase?.Slot ?? Slot.None))
         {
+            if (name.Last > newestBase?.Slot)
+            {
+                neededSegments.Add(listed);
+            }
+
             if (name.First <= newestBase?.Slot.Next && name.Last > newestBase.Slot)
             {
                 FirstSegments.Add(name);
@@ -130,13 +141,35 @@ internal sealed class ArchiveAudit
     {
         try
         {
-            return history.ReadManifest(name) is var manifest && manifest.Slot == name.Slot && !history.FindParts(manifest).Contains(false);
+            var manifest = history.ReadManifest(name);
+            ListedObject?[] parts = manifest.Slot == name.Slot ? history.ListParts(manifest) : [null];
+            neededParts = [.. parts.OfType<ListedObject>()];
+            return neededParts.Count == parts.Length;
         }
         catch (BackupException failure) when (failure.InnerException is null)
         {
             // No inner exception means that the object itself is unusable. I/O and network errors propagate.
             MissingKey ??= failure.MissingKey?.Id;
             return false;
+        }
+    }
+
+    // One is enough: any of them calls for a new base backup.
+    private void FindCutOff()
+    {
+        if (Tail is not { Base.Slot: var baseSlot, NeedsBase: false })
+        {
+            return;
+        }
+
+        history.Sizes?.ForgetBefore(baseSlot);
+        if (history.FindCutOff(neededParts.Concat(neededSegments)) is { Slots: var slots })
+        {
+            var kind = slots.Last > baseSlot ? CheckKind.DamagedLog : CheckKind.DamagedBackup;
+            if (!Checks.Exists(check => check.Kind == kind && check.To == slots.Last))
+            {
+                Checks.Add(NewDamage = new CheckName(slots.First, slots.Last, Tail.Date, kind));
+            }
         }
     }
 

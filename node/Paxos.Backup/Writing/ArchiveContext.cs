@@ -26,6 +26,7 @@ public sealed record ArchiverHost(ILearnerDisk Disk, string Url, Func<Archive> O
 internal sealed class ArchiveContext(ArchiverHost host, ArchiveOptions options, RecordRegister register) : IDisposable
 {
     private volatile ArchiveProgress progress = new();
+    private readonly ObjectSizes sizes = new();
     private Archive? archive;
 
     public ArchiverHost Host => host;
@@ -76,7 +77,7 @@ internal sealed class ArchiveContext(ArchiverHost host, ArchiveOptions options, 
     public Archive Archive => archive ??= host.Open();
 
     /// <summary>The current timeline's folder in the archive.</summary>
-    public ClusterArchive History => Archive.Of(new HistoryId(Position.ClusterId, Record.Timeline));
+    public ClusterArchive History => new(Archive, new HistoryId(Position.ClusterId, Record.Timeline)) { Sizes = sizes };
 
     /// <summary>Closes the archive. Its next use reads keys and credentials again.</summary>
     public void Close()

@@ -58,6 +58,9 @@ public sealed record ArchiveHealth(
     /// <summary>What a restore would meet; null until an uploader has judged the archive.</summary>
     internal ArchiveVerdict? Verdict { get; init; }
 
+    /// <summary>Whether uploads fail, or writes have waited for longer than they may.</summary>
+    internal bool IsStalled { get; init; }
+
     /// <summary>The time of the newest state that can be restored, which for a replica is its source's; null if unknown.</summary>
     internal DateTimeOffset? RestorableTo { get; init; }
 
@@ -91,6 +94,7 @@ public sealed record ArchiveHealth(
         return new ArchiveHealth(condition, sentence, lag.Total, verification, verificationText)
         {
             Verdict = verdict,
+            IsStalled = progress.Failure is not null || record.Failure.Length > 0 || lag.SinceApplied > options.LagMax,
             RestorableTo = progress.Tail is { NeedsBase: false } && verdict?.NeedsBackup != true ? restorableTo : null,
         };
     }

@@ -201,6 +201,12 @@ internal sealed class Uploader(ArchiveContext context, LogUpload log, BaseBackup
                 + "so that part is uploaded again from this learner's disk.");
         }
 
+        // As after a verification, listings then offer no time that needs the object.
+        if (audit.NewDamage is { } damage)
+        {
+            context.History.WriteCheck(damage);
+        }
+
         timelines.ReviewOtherCluster();
     }
 

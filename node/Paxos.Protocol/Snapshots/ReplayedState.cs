@@ -42,6 +42,9 @@ public sealed class ReplayedState
     /// <summary>The store.</summary>
     public KeyValueStore Store => machine.Store;
 
+    /// <summary>How many revisions the replay has made. A jump of the revision, as at a promotion, makes none.</summary>
+    public long RevisionsReplayed { get; private set; }
+
     /// <summary>
     /// Reports each change of a key from now on, with the operation that made it. The operation is null if a lease expiry deleted the key.
     /// </summary>
@@ -67,7 +70,11 @@ public sealed class ReplayedState
     /// <exception cref="EncodingException">The bytes are not a batch.</exception>
     public void Apply(Batch batch, long untilRevision = long.MaxValue)
     {
+        var keys = Store.KeySpace;
+        var madeBefore = keys.RevisionsMade;
         machine.Apply(AppliedTo.Next, batch, untilRevision);
+        RevisionsReplayed += keys.RevisionsMade - madeBefore;
+
         // Writes large values to disk if they exceed the cache.
         spill?.Settle(Store);
         if (Store.Revision < untilRevision)

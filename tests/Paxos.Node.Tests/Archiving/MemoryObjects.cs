@@ -21,6 +21,11 @@ internal sealed class MemoryObjects : IObjectStore
     /// <summary>How many names callers have taken from listings.</summary>
     public int ListedNames { get; set; }
 
+    /// <summary>What a gateway that encrypts adds to the sizes in a listing.</summary>
+    public int ListedExtraBytes { get; set; }
+
+    public List<string> NamesRead { get; } = [];
+
     public bool IsFull { get; set; }
 
     /// <summary>Whether it refuses to overwrite, as a locked bucket of Google Cloud Storage or Cloudflare R2 does.</summary>
@@ -43,6 +48,7 @@ internal sealed class MemoryObjects : IObjectStore
     public byte[]? Read(string name)
     {
         AfterCall();
+        NamesRead.Add(name);
         return Objects.GetValueOrDefault(name)?.ToArray();
     }
 
@@ -62,6 +68,9 @@ internal sealed class MemoryObjects : IObjectStore
             yield return name;
         }
     }
+
+    public IEnumerable<(string Name, long? Bytes)> ListWithSizes(string folder, string after = "") =>
+        List(folder, after).Select(name => (name, Objects.GetValueOrDefault(folder + name)?.LongLength + ListedExtraBytes));
 
     public void Delete(string name)
     {

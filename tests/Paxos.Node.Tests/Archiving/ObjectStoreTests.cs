@@ -138,6 +138,7 @@ public abstract class ObjectStoreTests(S3Server server)
         store.Delete("a/never");
 
         Assert.Equal(["large", "log/"], store.List("a/"));
+        Assert.Equal([("large", large.Length), ("log/", null)], store.ListWithSizes("a/"));
         Assert.Equal(names[1..], store.List("a/log/"));
         Assert.Equal(names[1_005..], store.List("a/log/", "01005"));
         Assert.True(large.AsSpan().SequenceEqual(store.Read("a/large")));

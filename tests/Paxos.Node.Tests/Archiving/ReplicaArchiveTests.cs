@@ -148,6 +148,20 @@ public sealed class ReplicaArchiveTests : IDisposable
         Assert.Throws<ReplicaLagException>(() => Restore(new() { At = within }));
     }
 
+    [Fact]
+    public void A_verification_does_not_count_the_jump_of_a_promotion_as_revisions()
+    {
+        FinishCopy();
+        Follow(2);
+        var before = learner.Verify(objects.Open()).Revisions;
+
+        learner.Do(1_000, new ForcePromotion(1_000));
+        learner.Write(1, archiver);
+
+        Assert.Equal(1_001, Restore(new()));
+        Assert.InRange(learner.Verify(objects.Open()).Revisions - before, 1, 3);
+    }
+
     private static KeyValue Entry(long revision) => new(Bytes($"key{revision}"), Bytes("value"), revision, revision, Version: 1);
 
     private long Restore(RestorePoint point) => ScriptedLearner.Restore(objects.Open(), point, warnings).State.Store.Revision;

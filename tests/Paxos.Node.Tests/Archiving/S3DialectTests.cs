@@ -19,6 +19,27 @@ public sealed class S3DialectTests
         Assert.Equal(content, store.Read("object"));
     }
 
+    [Theory]
+    [InlineData("0123456789abcdef0123456789abcdef")]
+    [InlineData("0x8DC1234567890AB")]
+    public async Task An_ETag_is_not_taken_for_a_checksum(string tag)
+    {
+        var content = "abc"u8.ToArray();
+        await using var s3 = new FaultyGateway(async context =>
+        {
+            await context.Request.Body.CopyToAsync(Stream.Null);
+            var body = HttpMethods.IsGet(context.Request.Method) ? content : [];
+            context.Response.Headers.ETag = $"\"{tag}\"";
+            context.Response.ContentLength = body.Length;
+            await context.Response.Body.WriteAsync(body);
+        });
+        using var store = Open(s3.Endpoint);
+
+        store.Write("object", content);
+
+        Assert.Equal(content, store.Read("object"));
+    }
+
     [Fact]
     public async Task An_endless_object_is_refused_at_the_limit()
     {

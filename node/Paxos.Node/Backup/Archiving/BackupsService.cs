@@ -65,6 +65,8 @@ internal sealed class BackupsService(ArchiveThread thread, AdminRelay relay, INo
             Timeline = $"{progress.Record.Timeline:x8}",
             Failure = isFailureOutdated ? "" : progress.Failure?.Reason ?? "",
             Blank = archiver.Position is { StoreBytes: 0 },
+            Stall = archiver.EvaluateHealth() is { IsStalled: true } health ? health.Sentence : "",
+            ArchivedSlot = progress.Record.Tail is { NeedsBase: false } tail ? tail.End.Number : 0,
         };
         state.Backups.AddRange(progress.Bases.TakeLast(BackupsMax).Select(name => new ArchivedBackup
         {

@@ -39,6 +39,9 @@ internal sealed class KeySpace(LeaseTable leases, VersionArena arena)
 
     private long viewCount;
 
+    /// <summary>How many revisions changes have made in this process. A jump of the revision makes none.</summary>
+    public long RevisionsMade { get; private set; }
+
     /// <summary>The current keys, for the writer's own reads; invalid after the next change.</summary>
     public KeyTree Keys => Shown?.History.Keys ?? tree.Current;
 
@@ -327,6 +330,7 @@ internal sealed class KeySpace(LeaseTable leases, VersionArena arena)
         if (nextSubRevision == 0)
         {
             revision++;
+            RevisionsMade++;
         }
 
         return nextSubRevision++;
