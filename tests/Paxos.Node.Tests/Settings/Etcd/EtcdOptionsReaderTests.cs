@@ -246,8 +246,8 @@ public sealed class EtcdOptionsReaderTests : IDisposable
     [Fact]
     public void A_volume_at_Bitnamis_path_gets_the_data_unless_a_flag_names_a_folder()
     {
-        Assert.Equal($"{folder}/etcd/data", Read($"ETCD_VOLUME_DIR={folder}/etcd").Data);
-        Assert.Equal("own", Read($"ETCD_VOLUME_DIR={folder}/etcd --data-dir=own").Data);
+        Assert.Equal($"{folder}/etcd/data/member", Read($"ETCD_VOLUME_DIR={folder}/etcd").Data);
+        Assert.Equal("own/member", Read($"ETCD_VOLUME_DIR={folder}/etcd --data-dir=own").Data);
     }
 
     [Fact]
