@@ -86,8 +86,8 @@ listenAddress: 127.0.0.1
 # snapshotMebibytes: 64
 
 # How many learners must hold a slot in a durable snapshot before acceptors delete it. With fewer learners than this,
-# the acceptors' disks fill and no change of the acceptors completes. Must be a whole number from 1 to 8. Default: 2,
-# or 1 on a node whose acceptors and peers name no other node.
+# the acceptors' disks fill and no change of the acceptors completes. Must be a whole number from 1 to 8. Default: one
+# more than the acceptors that may fail, as far as there are learners.
 # trimCopies:
 
 # Whether one learner's snapshot suffices for trimming when full disks are about to stop all writes. If that learner's
@@ -108,8 +108,8 @@ listenAddress: 127.0.0.1
 # whole number from 0 to 16777216. Default: the store's share of memory, minus the index.
 # valueCacheMebibytes:
 
-# How large the store may be before an alarm stops writes that enlarge it. 0 means no limit. Client nodes read this
-# setting. Must be a whole number from 0 to 1048576.
+# How large the store may be before an alarm stops writes that enlarge it. 0 means no limit. Writes stop sooner if the
+# learners' memory or disks hold less. Client nodes read this setting. Must be a whole number from 0 to 1048576.
 # quotaMebibytes: 2048
 
 # Whether the oldest revisions are compacted before the store reaches its quota. With false they stay, and the alarm

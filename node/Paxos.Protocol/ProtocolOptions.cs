@@ -225,6 +225,9 @@ public sealed record ProtocolOptions
     /// </summary>
     public int TrimCopies { get; init; } = 2;
 
+    /// <summary>Whether the numbers of acceptors and learners adjust <see cref="TrimCopies"/>, which a user has not set.</summary>
+    public bool TrimCopiesFollowCluster { get; init; }
+
     /// <summary>
     /// Whether fewer copies than <see cref="TrimCopies"/>, but at least one, suffice when trimming is blocked and full disks are about to
     /// stop all writes. Default false: if the remaining learner's disk is lost too, the trimmed data is lost.

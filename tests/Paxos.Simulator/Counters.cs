@@ -122,6 +122,9 @@ internal sealed class Counters
     /// <summary>Learners that were ahead of the others and lost their disks.</summary>
     public long CopiesLost { get; set; }
 
+    /// <summary>Disks that were lost together, as many as the cluster promises to survive.</summary>
+    public long DisksLostAtOnce { get; set; }
+
     /// <summary>Wrong hashes that a learner reported.</summary>
     public long WrongHashes { get; set; }
 

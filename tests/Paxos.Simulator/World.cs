@@ -33,6 +33,12 @@ internal sealed class World
         SegmentBytes = SegmentBytesLeast << (int)random.Next(0, 2);
         Network = new SimulatedNetwork(this, topology.Processes.Count);
         Checkers = new CheckerSet(Counters, () => Agenda.Now, options.TrimCopies);
+        if (options.TrimCopiesFollowCluster)
+        {
+            DiskLoss = new DiskLossChecker(Checkers, topology.NamesOf(Role.Learner).Count);
+            Checkers.Add(DiskLoss);
+        }
+
         Processes = [.. topology.Processes.Select((plan, index) => new SimulatedProcess(this, plan, index))];
         withLearner = [.. Processes.Where(process => process.Plan.Has(Role.Learner))];
         foreach (var process in Processes)
@@ -100,6 +106,9 @@ internal sealed class World
 
     /// <summary>Those who watch.</summary>
     public CheckerSet Checkers { get; }
+
+    /// <summary>Null if the settings fix the number of copies, and so promise nothing beyond it.</summary>
+    public DiskLossChecker? DiskLoss { get; }
 
     /// <summary>The faults in force.</summary>
     public FaultRates Faults { get; set; } = FaultRates.None;

@@ -51,9 +51,16 @@ internal static class LocalLayout
         return isCombined ? Combined : WithAcceptors(CountAcceptorsIn(root));
     }
 
-    /// <summary>The default topology, extended to this many acceptors. The extra ones use the next port numbers.</summary>
-    public static IReadOnlyList<LocalNode> WithAcceptors(int count) =>
-        count == AcceptorsMin ? Documented : [.. WithAcceptors(count - 1), ExtraAcceptor(count)];
+    /// <summary>
+    /// The default topology, extended to this many acceptors. The extra nodes use the next port numbers. Five acceptors survive the loss
+    /// of two disks, which takes a third learner.
+    /// </summary>
+    public static IReadOnlyList<LocalNode> WithAcceptors(int count) => count switch
+    {
+        AcceptorsMin => Documented,
+        AcceptorsMax => [.. WithAcceptors(count - 1), ExtraAcceptor(count), new("learner3", "learner", 8013, 7013, HasDisk: true)],
+        _ => [.. WithAcceptors(count - 1), ExtraAcceptor(count)],
+    };
 
     /// <summary>The highest number of an acceptor that has data in a folder or runs from it.</summary>
     public static int CountAcceptorsIn(string root) => Enumerable.Range(AcceptorsMin + 1, AcceptorsMax - AcceptorsMin).LastOrDefault(

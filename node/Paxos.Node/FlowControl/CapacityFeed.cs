@@ -23,6 +23,7 @@ internal sealed class CapacityFeed(NodeOptions options, WriteGate writes) : ITic
         Memory = options.Memory is { StoreBytes: > 0 } it ? CapacityMapping.MemoryOf(options.Name, it.StoreBytes, it.Limit.Source) : null,
     };
 
+    private DiskForecast? forecast;
     private Instant observedAt;
     private Instant measuredAt;
 
@@ -32,6 +33,8 @@ internal sealed class CapacityFeed(NodeOptions options, WriteGate writes) : ITic
         {
             measuredAt = now;
             space.MeasureDisk(learner);
+            forecast ??= CreateForecast(roles);
+            forecast?.Update(learner);
         }
 
         if (now.Since(observedAt) >= ObserveIntervalMilliseconds)
@@ -52,6 +55,7 @@ internal sealed class CapacityFeed(NodeOptions options, WriteGate writes) : ITic
         {
             // Rounded to MiB, so that this node uses the same figure as it gossips.
             DiskBytes = space.CapacityBytes >> 20 << 20,
+            DiskForecastBytes = forecast?.StoreBytes,
             HasAlarm = hasAlarm,
             IsBeyondMemory = hasAlarm && learner!.Store.IndexBytes > baseReport.Memory?.Bytes,
             IsAcceptorFull = roles.Find<Acceptor>() is { HasSpace: false },
@@ -61,4 +65,9 @@ internal sealed class CapacityFeed(NodeOptions options, WriteGate writes) : ITic
         var acceptors = configuration?.Acceptors.Select(acceptor => acceptor.Name).ToList() ?? [];
         writes.Update(control => control.Observe(ownReport, peerReports, acceptors, configuration?.Phase2Quorum ?? 0));
     }
+
+    private DiskForecast? CreateForecast(HostedRoles roles) =>
+        roles.All.OrderBy(it => it.Role is not Learner).Select(it => it.Disk?.SharedFiles.Path).OfType<string>().ToList() is [_, ..] folders
+            ? new DiskForecast(folders, options.JournalSegmentBytes)
+            : null;
 }

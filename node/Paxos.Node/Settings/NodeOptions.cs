@@ -87,6 +87,9 @@ internal sealed record NodeOptions
     /// <summary>Bytes that the store may take before an alarm stops writes that enlarge it; 0: no limit.</summary>
     public required long QuotaBytes { get; init; }
 
+    /// <summary>Whether a user has set the quota. The default is only an upper bound, below which memory and disk decide.</summary>
+    public bool IsQuotaGiven { get; init; }
+
     /// <summary>Whether old revisions are compacted before the store reaches its quota.</summary>
     public bool CompactsForQuota { get; init; } = true;
 

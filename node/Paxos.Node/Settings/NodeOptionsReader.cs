@@ -113,6 +113,7 @@ internal static class NodeOptionsReader
             JournalSegmentBytes = (long)settings.Number(SettingTable.JournalSegment) << 20,
             MemoryBytes = settings.Has(SettingTable.Memory) ? (long)settings.Number(SettingTable.Memory) << 20 : null,
             QuotaBytes = (long)settings.Number(SettingTable.Quota) << 20,
+            IsQuotaGiven = settings.Has(SettingTable.Quota),
             CompactsForQuota = settings.Text(SettingTable.QuotaCompaction) == "true",
             RetainedTime = settings.Text(SettingTable.AutoCompactionMode) == SettingTable.Periodic ? RetainedTime(settings) : TimeSpan.Zero,
             RetainedRevisions = settings.Text(SettingTable.AutoCompactionMode) == SettingTable.Revision
@@ -145,6 +146,7 @@ internal static class NodeOptionsReader
             : new(),
         SnapshotSlots = settings.Number(SettingTable.Snapshot) << SlotsPerMebibyteBits,
         TrimCopies = settings.Has(SettingTable.TrimCopies) ? settings.Number(SettingTable.TrimCopies) : DefaultTrimCopies(settings),
+        TrimCopiesFollowCluster = !settings.Has(SettingTable.TrimCopies),
         TrimsWithFewerCopiesWhenFull = settings.Text(SettingTable.TrimWithFewerCopies) == "true",
     };
 
@@ -205,8 +207,8 @@ internal static class NodeOptionsReader
         throw new FormatException(text);
     }
 
-    // How many learners' snapshots must cover a slot before the log is trimmed: 1 if the settings name no other node, otherwise 2. Nodes
-    // found later by gossip do not count, because deleting data must not depend on gossip.
+    // How many learners' snapshots must cover a slot before the log is trimmed: 1 if the settings name no other node, otherwise 2. The
+    // leader adjusts this to the cluster (TrimCopyRule).
     private static int DefaultTrimCopies(GivenSettings settings)
     {
         var name = settings.Text(SettingTable.Name);

@@ -175,7 +175,7 @@ internal static class SettingTable
         "How many learners must hold a slot in a durable snapshot before acceptors delete it. With fewer learners than this, the "
             + "acceptors' disks fill and no change of the acceptors completes")
     {
-        DefaultText = "2, or 1 on a node whose acceptors and peers name no other node",
+        DefaultText = "one more than the acceptors that may fail, as far as there are learners",
     };
 
     public static Setting TrimWithFewerCopies { get; } = new(
@@ -224,8 +224,8 @@ internal static class SettingTable
         "MiB",
         "2048",
         SettingRule.Number(0, 1 << 20),
-        "How large the store may be before an alarm stops writes that enlarge it. 0 means no limit. Client nodes read "
-            + "this setting");
+        "How large the store may be before an alarm stops writes that enlarge it. 0 means no limit. Writes stop sooner if the "
+            + "learners' memory or disks hold less. Client nodes read this setting");
 
     public static Setting QuotaCompaction { get; } = new(
         "quota-compaction",

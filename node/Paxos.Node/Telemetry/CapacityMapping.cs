@@ -13,6 +13,7 @@ internal static class CapacityMapping
     {
         Memory = report.Memory is { } memory ? (memory.Bytes >> 20 << 20, SourceOf(memory)) : null,
         DiskBytes = report.DiskBytes,
+        DiskForecastBytes = report.DiskForecastBytes,
         Reached = ((ReportedLimit)report.Reached.Kind, report.Reached.QuotaBytes),
     };
 
@@ -21,6 +22,7 @@ internal static class CapacityMapping
         AwayMilliseconds = member.IsRunning ? null : member.StateMilliseconds,
         Memory = member.Health.Memory is var (bytes, source) ? MemoryOf(member.Name, bytes, source) : null,
         DiskBytes = member.Health.DiskBytes,
+        DiskForecastBytes = member.Health.DiskForecastBytes,
         Reached = new((LimitKind)member.Health.Reached.Kind, member.Health.Reached.QuotaBytes),
         HasAlarm = member.Health.IsStoreFull,
         IsBeyondMemory = member.Health.IsBeyondMemory,

@@ -55,8 +55,11 @@ internal sealed record NodeStatus
     /// <summary><see cref="StoreMemory"/> as it appears in the JSON.</summary>
     public LearnerMemory? StoreRoom => StoreMemory is { } it ? new(it.Node, it.Bytes, CapacityMapping.SourceOf(it)) : null;
 
+    /// <inheritdoc cref="StoreCapacity.DiskForecastBytes"/>
+    public long? StoreDiskBytes { get; init; }
+
     [JsonIgnore]
-    public EffectiveQuota EffectiveQuota => new(QuotaBytes, StoreMemory);
+    public EffectiveQuota EffectiveQuota => new(QuotaBytes, StoreMemory, StoreDiskBytes);
 
     /// <summary>Whether the store has capacity for writes (<c>Taken</c>: it has). <see cref="Service"/> describes it as text.</summary>
     [JsonIgnore]

@@ -57,6 +57,9 @@ public sealed record CapacityReport(string Node, RoleSet Roles)
     /// <summary>The largest store that fits on its learner's disk.</summary>
     public long? DiskBytes { get; init; }
 
+    /// <summary>The size at which <see cref="DiskBytes"/>, which is cautious and rises with the store, is expected to end.</summary>
+    public long? DiskForecastBytes { get; init; }
+
     /// <summary>Whether its learner's store has the alarm NOSPACE.</summary>
     public bool HasAlarm { get; init; }
 

@@ -16,6 +16,9 @@ public sealed record StoreCapacity(SizeLimit? Memory, SizeLimit? Disk, int Clien
     /// <summary>The capacity before any node has reported.</summary>
     public static StoreCapacity Unknown { get; } = new(null, null, 1);
 
+    /// <summary>The size at which the learners' disks are expected to stop writes; null if they do not tell.</summary>
+    public long? DiskForecastBytes { get; init; }
+
     /// <summary>
     /// Uses the smallest memory and the median disk of the running learners, because one full disk must not stop the others.
     /// </summary>
@@ -29,7 +32,11 @@ public sealed record StoreCapacity(SizeLimit? Memory, SizeLimit? Disk, int Clien
         return new(
             memoryLimits.OfType<SizeLimit>().MinBy(memory => memory.Bytes),
             medianLearner?.DiskBytes is { } bytes ? new(LimitKind.LearnerDisk, medianLearner.Node, bytes) : null,
-            Math.Max(1, running.Count(report => report.Roles.Has(Role.Client))));
+            Math.Max(1, running.Count(report => report.Roles.Has(Role.Client))))
+        {
+            DiskForecastBytes = learners.Select(it => it.DiskForecastBytes).OrderBy(it => it ?? long.MaxValue)
+                .ElementAtOrDefault(learners.Count / 2),
+        };
     }
 
     /// <summary>
@@ -55,20 +62,34 @@ public readonly partial record struct StoreSize(long Bytes, long ApartBytes = 0,
     public long IndexBytes => Bytes - SeparatedBytes;
 }
 
-/// <summary>The size that compaction keeps the store below: the quota, or less where a learner has no memory for it.</summary>
+/// <summary>The size at which writes stop: the quota, or less where the learners have no memory or disk for it.</summary>
 /// <param name="QuotaBytes">The configured quota; 0 for none.</param>
 /// <param name="Memory">From <see cref="StoreCapacity.ProjectMemory"/>.</param>
-public sealed record EffectiveQuota(long QuotaBytes, SizeLimit? Memory)
+/// <param name="DiskBytes">From <see cref="StoreCapacity.DiskForecastBytes"/>.</param>
+public sealed record EffectiveQuota(long QuotaBytes, SizeLimit? Memory, long? DiskBytes = null)
 {
     /// <summary>The effective limit; 0 for none.</summary>
-    public long Bytes => IsMemory ? Memory!.Bytes : QuotaBytes;
+    public long Bytes => IsDisk ? DiskBytes!.Value : WithoutDisk;
+
+    /// <summary>Whether the disk runs out first.</summary>
+    public bool IsDisk => DiskBytes > 0 && (WithoutDisk == 0 || DiskBytes < WithoutDisk);
 
     /// <summary>Whether memory runs out before the quota is reached.</summary>
     public bool IsMemory => Memory is not null && (QuotaBytes == 0 || Memory.Bytes < QuotaBytes);
+
+    /// <summary>What sets <see cref="Bytes"/>, as a metric's label.</summary>
+    public string Source => (IsDisk, IsMemory) switch
+    {
+        (true, _) => "Disk",
+        (_, true) => "Memory",
+        _ => "Quota",
+    };
 
     /// <summary>A warning if the quota cannot be reached; otherwise null.</summary>
     public string? Warning => IsMemory && QuotaBytes > 0
         ? $"At the current value sizes, the store refuses writes before the quota of {QuotaBytes >> 20} MiB is reached: "
             + $"{Memory!.Describe()}. Or lower quota-mebibytes to that size."
         : null;
+
+    private long WithoutDisk => IsMemory ? Memory!.Bytes : QuotaBytes;
 }

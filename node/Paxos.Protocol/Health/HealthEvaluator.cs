@@ -41,7 +41,7 @@ internal static class HealthEvaluator
             (_, CallFailure.Writes) when !health.ExplainsFailingWrites => WithSlowness(
                 new(ClusterHealthState.ReadsOnly, 0, $"serves reads only: writes through {place} fail{causeText}"), facts),
             (ClusterHealthState.ReadsOnly, _) => health.With(links),
-            _ => WithSlowness(WithDiskWarning(health, facts), facts).With(ListWarnings(facts)),
+            _ => WithSlowness(WithDiskWarning(health, facts), facts).With(DescribeCopies(facts)).With(ListWarnings(facts)),
         };
     }
 
@@ -135,6 +135,17 @@ internal static class HealthEvaluator
             { Mode: ClusterMode.AwaitingPartner } => warnings.Append("it accepts no writes until its standby responds"),
             { Condition: var condition } => warnings.Append($"it is a read-only replica ({condition})"),
         };
+    }
+
+    // "May fail" counts nodes that come back. A lost disk does not, and what acceptors have trimmed is only on the learners' disks.
+    private static IEnumerable<string> DescribeCopies(ClusterFacts facts)
+    {
+        var possible = facts.Acceptors.Count - facts.Quorum;
+        if (facts.FindReporters(health => health.TrimCopies <= possible).Min(member => member.Health.TrimCopies) is { } copies)
+        {
+            var survived = copies == 1 ? "no learner's disk may be lost" : $"only {copies - 1} of the learners' disks may be lost";
+            yield return $"{survived}, and for {possible} it needs {possible + 1} learners, with trim-copies no lower than that";
+        }
     }
 
     private static ClusterHealth WithDiskWarning(ClusterHealth health, ClusterFacts facts) => facts.Members

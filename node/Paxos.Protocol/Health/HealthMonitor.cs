@@ -97,6 +97,7 @@ internal sealed class HealthMonitor(Membership membership, Client? client, IRead
         IsStoreCorrupt = roles.Alarms.Contains(AlarmKind.Corrupt),
         StartWait = roles.StartWait,
         IsTrimBlocked = roles.IsTrimBlocked,
+        TrimCopies = roles.TrimCopies,
         IsSwitchingEpoch = roles.IsSwitching,
         IsLearnerBusy = roles.IsLearnerBusy,
         HasAskedPartner = host.Report.HasAskedPartner

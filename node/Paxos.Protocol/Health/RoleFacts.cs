@@ -40,6 +40,9 @@ internal sealed record RoleFacts(
     /// <inheritdoc cref="HealthReport.IsTrimBlocked"/>
     public bool IsTrimBlocked { get; init; }
 
+    /// <inheritdoc cref="HealthReport.TrimCopies"/>
+    public int? TrimCopies { get; init; }
+
     /// <inheritdoc cref="HealthReport.IsLearnerBusy"/>
     public bool IsLearnerBusy { get; init; }
 
@@ -85,6 +88,7 @@ internal sealed record RoleFacts(
             ExceedsMemory = learner?.Store.IndexBytes > storeCapacityBytes,
             StartWait = acceptor?.Disk.StartWait ?? learner?.StartWait,
             IsTrimBlocked = proposer is { TrimWaitsFor.Length: > 0 },
+            TrimCopies = proposer?.TrimCopies < proposer?.Configuration?.DisksToLose + 1 ? proposer!.TrimCopies : null,
             IsLearnerBusy = learner is { Context.LocalRoles.IsLearnerBusy: true },
         };
     }

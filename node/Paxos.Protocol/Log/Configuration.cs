@@ -51,6 +51,9 @@ public sealed class Configuration : IEquatable<Configuration>
     /// <summary>The number of votes at one ballot by which a batch is chosen.</summary>
     public int Phase2Quorum { get; }
 
+    /// <summary>How many acceptors' disks may be lost: f of 2f+1.</summary>
+    internal int DisksToLose => Acceptors.Count - Math.Max(Phase1Quorum, Phase2Quorum);
+
     /// <summary>The canonical encoding.</summary>
     public ReadOnlyMemory<byte> Bytes => bytes;
 

@@ -23,6 +23,7 @@ public abstract class BaseNode(Role role, NodeContext context, Prng random, bool
     // Rate-limits epoch mismatch notifications: the peers that were already notified in the current resend interval.
     private readonly HashSet<NodeId> notifiedPeers = [];
     private Instant notifyIntervalStart;
+    private Instant? firstTickAt;
 
     /// <summary>This role's address.</summary>
     public NodeId Id { get; } = new(context.Name, role);
@@ -56,6 +57,9 @@ public abstract class BaseNode(Role role, NodeContext context, Prng random, bool
 
     /// <summary>The time of the newest <see cref="Tick"/> or <see cref="AdvanceClock"/>.</summary>
     protected internal Instant Now { get; private set; }
+
+    /// <summary>The time since the first tick.</summary>
+    internal long UptimeMilliseconds => firstTickAt is { } first ? Now.Since(first) : 0;
 
     /// <summary>Replays one persisted record at startup. All records are replayed in order, before any message or tick.</summary>
     public virtual void Recover(DurableRecord record) =>
@@ -124,6 +128,7 @@ public abstract class BaseNode(Role role, NodeContext context, Prng random, bool
     /// <param name="now">Not earlier than the last one.</param>
     public void Tick(Instant now)
     {
+        firstTickAt ??= now;
         AdvanceClock(now);
         if (carriesGossip)
         {

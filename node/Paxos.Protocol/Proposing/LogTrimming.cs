@@ -16,12 +16,15 @@ internal sealed class LogTrimming(BaseNode node, Ballot ballot, Configuration ow
     private Instant? requestedAt;
 
     /// <summary>How far acceptors may trim their votes.</summary>
-    public TrimTracker Tracker { get; } = new(node.Options.LimitsTrimCopiesToAcceptors
-        ? node.Options with { TrimCopies = Math.Min(node.Options.TrimCopies, own.Acceptors.Count) }
-        : node.Options);
+    public TrimTracker Tracker { get; } = new(node.Options) { CopiesNeeded = TrimCopyRule.CountAtMost(node.Options, own) };
+
+    /// <summary>On how many learners the trimmed slots are certain to be; null while the learners are not known yet.</summary>
+    public int? CopiesKept => IsSettled ? Tracker.CopiesKept : null;
 
     /// <summary>The highest slot that any acceptor has trimmed to.</summary>
     public Slot TrimmedTo => trimmedTo.Max();
+
+    private bool IsSettled => node.UptimeMilliseconds >= TrimCopyRule.SettleMilliseconds;
 
     /// <summary>Whether a phase-2 quorum has trimmed its votes up to a slot, so that every phase-1 quorum says so (rule E5).</summary>
     public bool HasQuorumTrimmed(Slot slot) => slot == Slot.None || trimmedTo.Count(trimmed => trimmed >= slot) >= own.Phase2Quorum;
@@ -41,6 +44,7 @@ internal sealed class LogTrimming(BaseNode node, Ballot ballot, Configuration ow
         }
 
         requestedAt = node.Now;
+        Tracker.CopiesNeeded = IsSettled ? TrimCopyRule.Count(node, own) : Tracker.CopiesNeeded;
         var request = new SnapshotStatusRequest(ballot, Tracker.BeginRequest(node.Now));
         foreach (var learner in learners.Reachable().Where(CountsAsSnapshotCopy))
         {
@@ -79,7 +83,10 @@ internal sealed class LogTrimming(BaseNode node, Ballot ballot, Configuration ow
     private void UpdateTrimPoint(Slot chosenTo)
     {
         var previousTrimTo = Tracker.TrimTo;
-        var mayUseFewerCopies = node.Options.TrimsWithFewerCopiesWhenFull && Tracker.WaitsFor.Length > 0
+
+        // Copies beyond the configured number are never worth refusing writes: the third learner may be a remote one, and away for days.
+        Tracker.CopiesMin = node.Options.TrimsWithFewerCopiesWhenFull ? 1 : Math.Min(node.Options.TrimCopies, Tracker.CopiesNeeded);
+        var mayUseFewerCopies = Tracker.CopiesMin < Tracker.CopiesNeeded && Tracker.WaitsFor.Length > 0
             && DiskShortage.EndangersQuorum(node.Membership, own);
         if (Tracker.Advance(node.Now, chosenTo, KnownLearners(), mayUseFewerCopies))
         {

@@ -14,13 +14,20 @@ internal sealed class TrimTracker(ProtocolOptions options)
     private readonly Queue<(ulong Sequence, Instant SentAt)> requests = new();
     private ulong sequence;
     private Instant? blockedSince;
+    private int? fewerCopies;
 
     /// <summary>How many learners must have a snapshot that covers a slot before it may be trimmed.</summary>
-    public int CopiesNeeded => options.TrimCopies;
+    public int CopiesNeeded { get; set; } = options.TrimCopies;
+
+    /// <summary>The lowest number that suffices where fewer copies may be used.</summary>
+    public int CopiesMin { get; set; } = 1;
+
+    /// <summary><see cref="CopiesNeeded"/>, or less from a trim with fewer copies until the other learners have caught up.</summary>
+    public int CopiesKept => Math.Min(CopiesNeeded, fewerCopies ?? CopiesNeeded);
 
     /// <summary>
-    /// How many learners hold the slots up to <see cref="TrimPoint"/>. It is below <see cref="CopiesNeeded"/> only if the settings allow
-    /// that.
+    /// How many learners hold the slots up to <see cref="TrimPoint"/>. It is below <see cref="CopiesNeeded"/> only while disks are
+    /// nearly full.
     /// </summary>
     public int CopiesCounted { get; private set; }
 
@@ -80,13 +87,22 @@ internal sealed class TrimTracker(ProtocolOptions options)
     {
         copies.RemoveAll(copy => now.Since(copy.RequestedAt) >= options.LearnerTimeoutMilliseconds);
         var keepingUp = copies.Count(copy => !copy.IsBehind);
-        CopiesCounted = mayUseFewerCopies ? Math.Clamp(keepingUp, 1, options.TrimCopies) : options.TrimCopies;
+        CopiesCounted = mayUseFewerCopies ? Math.Clamp(keepingUp, CopiesMin, CopiesNeeded) : CopiesNeeded;
         var held = copies.Select(copy => copy.Slot).OrderDescending().ElementAtOrDefault(CopiesCounted - 1);
         TrimPoint = Slot.Min(held, chosenTo);
+        if (CopiesCounted == CopiesNeeded && TrimPoint >= TrimTo)
+        {
+            fewerCopies = null;
+        }
+        else if (TrimPoint > TrimTo)
+        {
+            fewerCopies = CopiesCounted;
+        }
+
         TrimTo = Slot.Max(TrimTo, TrimPoint);
 
         // Trimming is blocked when too few learners respond, or too few of those can take their next snapshot.
-        var isBlocked = keepingUp < options.TrimCopies;
+        var isBlocked = keepingUp < CopiesNeeded;
         blockedSince = isBlocked ? blockedSince ?? now : null;
         var previousWaitsFor = WaitsFor;
         WaitsFor =
@@ -100,7 +116,7 @@ internal sealed class TrimTracker(ProtocolOptions options)
             .Except(copies.Where(copy => !copy.IsBehind).Select(copy => copy.Learner.Name))
             .Order(StringComparer.Ordinal)
             .ToArray();
-        return missing.Length > 0 ? string.Join(", ", missing) : $"another learner: {options.TrimCopies} must hold a snapshot";
+        return missing.Length > 0 ? string.Join(", ", missing) : $"another learner: {CopiesNeeded} must hold a snapshot";
     }
 
     private sealed record SnapshotCopy(

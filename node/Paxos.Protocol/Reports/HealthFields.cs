@@ -39,6 +39,8 @@ internal static class HealthFields
         .Field(26, report.IsLearnerBusy)
         .Field(27, System.Text.Encoding.UTF8.GetBytes(report.CostlyCaller ?? ""))
         .Field(28, (long?)report.StartWait)
+        .Field(29, (long?)report.TrimCopies)
+        .Field(30, report.DiskForecastBytes)
         .EndFields();
 
     public static HealthReport Health(this ref ByteReader reader)
@@ -53,12 +55,14 @@ internal static class HealthFields
             IsBeyondMemory = fields.Flag(2),
             IsStoreCorrupt = fields.Flag(3),
             IsTrimBlocked = fields.Flag(4),
+            TrimCopies = fields.Number(29) is >= 1 and <= byte.MaxValue and long copies ? (int)copies : null,
             IsSwitchingEpoch = fields.Flag(5),
             RestoreMode = fields.Choice<ClusterMode>(6),
             StartWait = fields.Choice<Lifecycle.StartDecision>(28),
             HasUsers = fields.Flag(7),
             Memory = (Size(8), fields.Choice<MemorySource>(9)) is ( > 0 and long bytes, { } source) ? (bytes, source) : null,
             DiskBytes = Size(10),
+            DiskForecastBytes = Size(30),
             Reached = (fields.Choice<ReportedLimit>(11), fields.Number(12)) is ({ } kind, >= 0 and long quota) ? (kind, quota) : default,
             DiskFullIn = ToTime(fields.Number(13)),
             Replication = (fields.Choice<ClusterMode>(14), fields.Choice<ReplicaCondition>(15)) is ({ } mode, { } condition)

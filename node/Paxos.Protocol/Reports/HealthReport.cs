@@ -26,6 +26,9 @@ internal sealed record HealthReport
     /// <summary>It leads, and cannot trim the log until learners take snapshots, so the acceptors' disks fill.</summary>
     public bool IsTrimBlocked { get; init; }
 
+    /// <summary>It leads, and the trimmed log is on only this many learners: too few for the disks that the acceptors may lose.</summary>
+    public int? TrimCopies { get; init; }
+
     /// <summary>It leads, and does not know that the newest epoch has started.</summary>
     public bool IsSwitchingEpoch { get; init; }
 
@@ -43,6 +46,9 @@ internal sealed record HealthReport
 
     /// <summary>The largest store that fits on its learner's disk.</summary>
     public long? DiskBytes { get; init; }
+
+    /// <inheritdoc cref="FlowControl.CapacityReport.DiskForecastBytes"/>
+    public long? DiskForecastBytes { get; init; }
 
     /// <summary>The limit because of which it refuses writes as a client node, with its size if it is a quota.</summary>
     public (ReportedLimit Kind, long QuotaBytes) Reached { get; init; }

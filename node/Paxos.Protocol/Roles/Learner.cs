@@ -215,6 +215,9 @@ public sealed partial class Learner : AdoptingNode
 
     private bool IsFarBehind => AppliedTo.Plus((ulong)Options.LearnWindowSlotsMax) < KnownChosenTo;
 
+    /// <inheritdoc cref="ValueStorage.ForeseeGrowthBytes"/>
+    internal long ForeseeGrowthBytes(long freeBytes) => values.ForeseeGrowthBytes(freeBytes);
+
     /// <summary>How far it has applied; null before the first tick.</summary>
     public ProgressReport? ReadProgress() => identity is null ? null : state.CreateReport(identity.Disk);
 

@@ -93,6 +93,9 @@ public sealed class Proposer : AdoptingNode
     /// <summary>While leading: the learners whose durable snapshots trimming waits for; empty when it waits for none.</summary>
     public string TrimWaitsFor => state is Leading leading ? leading.Trimming.Tracker.WaitsFor : string.Empty;
 
+    /// <summary>On how many learners the trimmed slots are certain to be; null unless it leads and knows.</summary>
+    internal int? TrimCopies => (state as Leading)?.Trimming.CopiesKept;
+
     /// <summary>While leading: the status of the acceptors; otherwise null.</summary>
     public AcceptorsReport? Acceptors => (state as Leading)?.Reconfiguration.CreateReport();
 

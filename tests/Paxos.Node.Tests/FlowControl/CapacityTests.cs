@@ -43,6 +43,29 @@ public sealed class CapacityTests
         Assert.Equal((expected << 20, warns), (limit.Bytes, limit.Warning is not null));
     }
 
+    [Theory]
+    [InlineData(32, 50, 32, "Quota")]
+    [InlineData(2_048, 50, 50, "Disk")]
+    [InlineData(0, 50, 50, "Disk")]
+    [InlineData(2_048, 100, 66, "Memory")]
+    public void The_limit_that_is_shown_is_the_first_to_stop_writes(long quota, long disk, long expected, string source)
+    {
+        var limit = new EffectiveQuota(quota << 20, Small, disk << 20);
+
+        Assert.Equal((expected << 20, source), (limit.Bytes, limit.Source));
+    }
+
+    [Theory]
+    [InlineData(10L, 20L, 30L, 20L)]
+    [InlineData(10L, null, 30L, 30L)]
+    [InlineData(10L, null, null, null)]
+    public void One_small_disk_does_not_lower_the_limit_and_an_unknown_one_sets_none(long? one, long? two, long? three, long? expected)
+    {
+        var reports = new[] { one, two, three }.Select(it => new CapacityReport("a", RoleSet.Of(Role.Learner)) { DiskForecastBytes = it });
+
+        Assert.Equal(expected, StoreCapacity.Of([.. reports]).DiskForecastBytes);
+    }
+
     [Fact]
     public void Values_in_files_do_not_count_against_the_memory() =>
         Assert.Equal(10 * Small.Bytes, StoreCapacity.Project(Small.Bytes, new StoreSize(500 << 20) { SeparatedBytes = 450 << 20 }));

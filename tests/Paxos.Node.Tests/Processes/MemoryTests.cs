@@ -20,7 +20,8 @@ public sealed class MemoryTests : IDisposable
     [Fact]
     public async Task Writes_are_refused_before_the_store_outgrows_a_learner_until_keys_are_deleted()
     {
-        await using var cluster = new ProcessCluster(NodeUnderTest.Path, new ClusterShape(1, 1, 1, 1), "trimCopies: 1");
+        await using var cluster = new ProcessCluster(
+            NodeUnderTest.Path, new ClusterShape(1, 1, 1, 1), "trimCopies: 1", "quotaMebibytes: 2048");
         cluster["learner1"].Program = await WithHeapAsync(mebibytes: 192);
         cluster.StartMissing();
         await cluster.UntilReadyAsync();

@@ -23,7 +23,7 @@ public sealed class NodeOptionsReaderTests
         Assert.Equal(string.Empty, options.ClientAddress);
         Assert.Null(options.Data);
         Assert.Equal(["a1", "a2", "a3"], options.Acceptors.Select(node => node.Name));
-        Assert.Equal(new ProtocolOptions(), options.Protocol);
+        Assert.Equal(new ProtocolOptions { TrimCopiesFollowCluster = true }, options.Protocol);
         Assert.Equal(new GossipOptions(), options.Gossip);
         Assert.Equal(64 << 20, options.JournalSegmentBytes);
         Assert.Equal(LogLevel.Information, options.LogLevel);
@@ -284,7 +284,8 @@ public sealed class NodeOptionsReaderTests
     {
         var protocol = Valid($"{given} --name a4 --role acceptor --data x --acceptors {Acceptors}").Protocol;
 
-        Assert.Equal(new ProtocolOptions { JoinOnly = joinOnly, ReplaceAfterMilliseconds = milliseconds }, protocol);
+        Assert.Equal(
+            new ProtocolOptions { JoinOnly = joinOnly, ReplaceAfterMilliseconds = milliseconds, TrimCopiesFollowCluster = true }, protocol);
     }
 
     [Theory]

@@ -33,6 +33,7 @@ public sealed class HealthReportTests
         new() { HasAskedPartner = true },
         new() { HasRestoreSource = true },
         new() { StartWait = Protocol.Lifecycle.StartDecision.WaitForRescue },
+        new() { TrimCopies = 2, DiskForecastBytes = 300 << 20 },
         new() { IsLearnerBusy = true, CostlyCaller = "the user zoë" },
     ];
 

@@ -22,6 +22,9 @@ internal sealed class DiskDamage(World world, FaultRates rates, Action<Simulated
     /// <summary>Which disks may be lost where the acceptors change.</summary>
     public LossLimit Limit { get; } = new(world);
 
+    /// <summary>Whether a learner has lost its disk or a snapshot.</summary>
+    public bool HasLostLearner => lostAt is not null;
+
     private bool IsChanging => world.Topology.Spares > 0;
 
     /// <summary>Whether every acceptor that has not lost its disk is active.</summary>
@@ -78,7 +81,8 @@ internal sealed class DiskDamage(World world, FaultRates rates, Action<Simulated
         }
     }
 
-    private void LoseLearner(SimulatedProcess process)
+    /// <summary>A learner that is down loses everything.</summary>
+    public void LoseLearner(SimulatedProcess process)
     {
         world.Counters.Wipes++;
         lostAt = world.Agenda.Now;

@@ -65,6 +65,11 @@ internal sealed class Nemesis
             Every(rates.DiskLossInterval, changes.LoseDisk);
         }
 
+        if (world.DiskLoss is { } promise && world.Topology is { Spares: 0, Acceptors.Count: >= 5 } && rates.CrashInterval > 0)
+        {
+            new DiskLosses(world, Damage, promise, Crash).Begin(After);
+        }
+
         if (rates.FormingExchange)
         {
             new FormingFaults(world, Damage, Crash).Begin();
@@ -113,17 +118,20 @@ internal sealed class Nemesis
             return;
         }
 
-        world.Agenda.After(FaultRates.Exponential(Random, interval) + 1, () =>
+        After(FaultRates.Exponential(Random, interval) + 1, () =>
         {
-            if (isOver)
-            {
-                return;
-            }
-
             strike();
             Every(interval, strike);
         });
     }
+
+    private void After(long milliseconds, Action strike) => world.Agenda.After(milliseconds, () =>
+    {
+        if (!isOver)
+        {
+            strike();
+        }
+    });
 
     private SimulatedProcess? Pick(Func<SimulatedProcess, bool> condition)
     {

@@ -103,6 +103,10 @@ internal sealed record ClusterPlan(Feature Features, Topology Topology, FaultRat
             options = options with { StepVisitsMax = 12 << (int)(scenario.Seed / 3 % 3) };
         }
 
+        // The default of a real node, where it makes a difference. It delays the first trim, so not all such runs have it.
+        var learners = topology.NamesOf(Role.Learner).Count;
+        options = options with { TrimCopiesFollowCluster = options.TrimCopies == 2 && (learners > 2 || scenario.Seed % 5 == 0) };
+
         // Faults draw long delays, which would otherwise leave untested the path that a leader takes where commits are fast.
         var isNear = scenario.Has(Feature.Faults) && !scenario.Has(Feature.Distance);
         return isNear ? options with { ForwardsVotes = false, PipelineDepthMax = 1 } : options;

@@ -47,6 +47,7 @@ internal enum PlantedBug
     LeadershipTransferNeverEnds,
     TrimsWithTooFewCopies,
     TrimCountsLostCopies,
+    TwoCopiesForAnyAcceptors,
 
     // The learner.
     OneHashStopsAll,

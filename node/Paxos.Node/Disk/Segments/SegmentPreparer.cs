@@ -24,6 +24,9 @@ internal sealed class SegmentPreparer : IDisposable
     private long preparedBytes;
     private long averageGroupBytes;
 
+    /// <summary>Whether a file is a segment for later use, finished or not.</summary>
+    public static bool IsPrepared(string name) => name == UnfinishedName || name.StartsWith(ReadyPrefix, StringComparison.Ordinal);
+
     /// <summary>Takes over the prepared segments in the folder, and deletes what a crash has left unfinished.</summary>
     public SegmentPreparer(IDisk disk, JournalOptions options)
     {

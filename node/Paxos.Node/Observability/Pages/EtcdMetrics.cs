@@ -58,8 +58,8 @@ internal static class EtcdMetrics
         text.Gauge("etcd_server_proposals_applied_total", "Slots known to be applied.", status.AppliedSlot);
         text.Gauge(
             "etcd_server_quota_backend_bytes",
-            "The quota of the store.",
-            status.QuotaBytes > 0 ? status.QuotaBytes : double.PositiveInfinity);
+            "The quota of the store, or what the learners' memory or disks hold if that is less.",
+            status.EffectiveQuota.Bytes is > 0 and var quota ? quota : double.PositiveInfinity);
     }
 
     private static void WriteStore(PrometheusText text, LearnerStatus learner, OperationCounts operations)

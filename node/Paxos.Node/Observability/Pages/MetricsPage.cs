@@ -364,7 +364,7 @@ internal static class MetricsPage
             var limit = status.EffectiveQuota;
             text.Gauge(
                 "paxos_store_limit_bytes", "The size beyond which writes are refused, or 0 for no limit; the label names its source.")
-                .Sample(limit.Bytes, ("source", limit.IsMemory ? "Memory" : "Quota"));
+                .Sample(limit.Bytes, ("source", limit.Source));
         }
     }
 

@@ -80,6 +80,7 @@ internal sealed class EtcdOptionsReader
             WebAddress = FirstAddress(listeners.Http.Count > 0 ? listeners.Http : clientUrls, host),
             AdvertiseClientUrls = [.. clientUrls.Select(url => url.ToString())],
             QuotaBytes = flags.Number("quota-backend-bytes") is not 0 and var quota ? Math.Max(0, quota) : options.QuotaBytes,
+            IsQuotaGiven = flags.Number("quota-backend-bytes") != 0 || options.IsQuotaGiven,
 
             // etcd never compacts unless it is configured to.
             CompactsForQuota = settings.Has(SettingTable.QuotaCompaction) && options.CompactsForQuota,

@@ -59,6 +59,7 @@ public sealed class Membership
         this.prng = prng;
         var otherSeeds = new SortedSet<string>(seeds, StringComparer.Ordinal);
         otherSeeds.Remove(name);
+        Seeds = [.. otherSeeds];
         var selfMember = new Member(name, self, 1, MemberState.Alive, 0, 0, 0, MemberHints.None);
         table = new MemberTable(new Peer(selfMember, "", now), otherSeeds);
         health = new LocalHealth(options.HealthMultiplierMax);
@@ -77,6 +78,9 @@ public sealed class Membership
 
     /// <summary>How much this process doubts its own health: from 1, healthy, to the maximum in the settings.</summary>
     public int HealthMultiplier => health.Multiplier;
+
+    /// <summary>The other nodes that this process's settings name.</summary>
+    internal IReadOnlyList<string> Seeds { get; }
 
     /// <inheritdoc cref="DirectLinks.Unreached"/>
     internal IReadOnlyList<string> Unreached => prober.Links.Unreached;

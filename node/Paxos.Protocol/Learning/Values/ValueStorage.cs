@@ -202,6 +202,16 @@ internal sealed class ValueStorage
         }
     }
 
+    /// <summary>How many bytes of large values may be written into this much free space; negative if the reserve is in use.</summary>
+    public long ForeseeGrowthBytes(long freeBytes)
+    {
+        var growthBytes = (Space with { FreeBytes = freeBytes, FileBytes = node.Options.Values.FileBytes }).WritableBytes;
+
+        // The reserve stops no write before there are value files.
+        var unseparatedBytes = node.Options.Values.SeparationThresholdBytes - store.Values.Bytes;
+        return store.SeparatesValues ? growthBytes : Math.Max(growthBytes, unseparatedBytes);
+    }
+
     public void OnRequest(NodeId from, ValuesRequest request) => sender.OnRequest(from, request);
 
     public void OnResponse(ValuesResponse response)

@@ -56,6 +56,20 @@ public sealed class HealthEvaluatorTests
     }
 
     [Theory]
+    [InlineData(3, 1, "; no learner's disk may be lost, and for 1 it needs 2 learners")]
+    [InlineData(5, 2, "; only 1 of the learners' disks may be lost, and for 2 it needs 3 learners")]
+    public void Too_few_copies_are_named_with_the_true_number_of_disks(int acceptors, int copies, string clause)
+    {
+        var facts = Change(Healthy, "proposer1", member => member with
+        {
+            Hints = member.Hints with { Health = new() { TrimCopies = copies } },
+        });
+        facts = facts with { Acceptors = [.. Enumerable.Range(1, acceptors).Select(it => $"acceptor{it}")], Quorum = (acceptors / 2) + 1 };
+
+        Assert.Contains(clause, HealthEvaluator.Evaluate(facts).Sentence, StringComparison.Ordinal);
+    }
+
+    [Theory]
     [InlineData("acceptor1", "NoSpace", "serves, none may fail: 2 of 3 acceptors, 2 needed; free space on the disk of acceptor1")]
     [InlineData(
         "acceptor1 acceptor2",

@@ -28,12 +28,16 @@ internal sealed partial class CreditRenewal(EtcdStore store, WriteGate writes, N
 
     public void Start() => writes.Update(control => control.Credit.SetLimits(options.QuotaBytes, control.Credit.Capacity));
 
-    /// <summary>The quota, or the store's size at which the smallest learner's memory would be full if that is less.</summary>
+    /// <summary>
+    /// The size that compaction keeps the store below: the quota, or what the smallest learner's memory holds if that is less. Unless a
+    /// user has set the quota, the learners' disks lower it too.
+    /// </summary>
     public long ReadEffectiveQuota()
     {
         var (capacity, size) = writes.Read(control => (control.Credit.Capacity, control.Credit.Size));
-        var limit = new EffectiveQuota(options.QuotaBytes, capacity.ProjectMemory(size ?? default));
-        if (capacity.Memory?.Bytes != lastMemoryLimit && limit.Warning is { } warning)
+        var diskBytes = options.IsQuotaGiven ? null : capacity.DiskForecastBytes;
+        var limit = new EffectiveQuota(options.QuotaBytes, capacity.ProjectMemory(size ?? default), diskBytes);
+        if (options.IsQuotaGiven && capacity.Memory?.Bytes != lastMemoryLimit && limit.Warning is { } warning)
         {
             LogLimit(warning);
         }

@@ -32,11 +32,11 @@ internal sealed class MaintenanceService(
         var statistics = await ReadStatisticsAsync(RequestKind.SerializableRead, context);
         var cluster = store.Cluster;
         var nodeStatus = status.Current;
-        var quota = new EffectiveQuota(options.QuotaBytes, nodeStatus.StoreMemory);
+        var quota = new EffectiveQuota(options.QuotaBytes, nodeStatus.StoreMemory, nodeStatus.StoreDiskBytes);
 
         // If the learners' memory limits the store before the configured quota does, response trailers report the configured quota and the
         // size up to which values are kept in memory.
-        if (quota.IsMemory)
+        if (quota is { IsMemory: true, IsDisk: false })
         {
             new MemoryBound(quota.QuotaBytes, ValuePlace.SmallBytesMax).AddTo(context.ResponseTrailers);
         }
