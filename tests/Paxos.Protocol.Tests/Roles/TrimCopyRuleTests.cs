@@ -1,7 +1,6 @@
 using Paxos.Protocol.Gossip;
 using Paxos.Protocol.Gossip.Swim;
 using Paxos.Protocol.Log;
-using Paxos.Protocol.Nodes;
 using Paxos.Protocol.Proposing;
 using Paxos.Protocol.Roles;
 using static Paxos.Testing.Roles.RoleFixture;
