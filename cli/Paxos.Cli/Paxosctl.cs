@@ -108,7 +108,7 @@ internal sealed class Paxosctl
             BackupCommand.Create(binder),
             HistoryCommand.Create(binder),
             UndoCommand.Create(binder),
-            SnapshotCommand.Create(binder),
+            SnapshotCommand.Create(binder, invocation.IsEtcdctl),
             ReplicaCommand.Create(binder),
             RescueCommand.Create(binder),
             AlarmCommand.Create(binder),
@@ -294,7 +294,7 @@ internal sealed class Paxosctl
     // The parser only reports that a command is missing, even when there is an unknown word in its place.
     private static string DescribeError(ParseResult parsed)
     {
-        var commands = parsed.CommandResult.Command.Subcommands.Select(command => command.Name).ToList();
+        var commands = parsed.CommandResult.Command.Subcommands.Where(command => !command.Hidden).Select(command => command.Name).ToList();
         return commands.Count > 0 && parsed.UnmatchedTokens is [var word, ..]
             ? $"Unknown command '{word}'.{WordSuggestion.Suggest(word, commands)} The commands are {string.Join(", ", commands)}."
             : parsed.Errors[0].Message;

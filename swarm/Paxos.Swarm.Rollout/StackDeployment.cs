@@ -1,6 +1,5 @@
 using System.Diagnostics;
 using System.Text.Json.Nodes;
-using Paxos.Cli.CommandLine;
 using Paxos.Cli.Commands;
 using Paxos.Cli.Failures;
 using Paxos.Operator.Api;
@@ -23,8 +22,8 @@ internal sealed class StackDeployment(
     /// <summary>Whether the plan is only printed.</summary>
     public bool IsDryRun { get; init; }
 
-    /// <summary>Writes a recovery's snapshot to these endpoints.</summary>
-    public Func<IReadOnlyList<Endpoint>, Task>? Restore { get; init; }
+    /// <summary>The file of a recovery from a snapshot.</summary>
+    public FileStream? Snapshot { get; init; }
 
     private string Name => cluster.Metadata.Name;
 
@@ -58,6 +57,14 @@ internal sealed class StackDeployment(
         }
 
         await records.SaveAsync(await VerifyAsync(services, observed.Hosts, record, cancellationToken), cancellationToken);
+        if (Snapshot is not null)
+        {
+            // A plain deployment takes the restore source off the learners. Otherwise the owner's next one would restart them.
+            var plain = new DeploymentOptions(AllowsDowntime: !SnapshotStart.CanRollLearners(plan.Stack));
+            await new StackDeployment(context, cluster, access, plain, timeout).RunAsync(cancellationToken);
+            return;
+        }
+
         await new StackReadiness(context, docker, Name, access).PrintAsync(services, observed.Hosts, cancellationToken);
     }
 
@@ -104,10 +111,9 @@ internal sealed class StackDeployment(
                     var secured = certificates?.Secure(stack, stage) ?? stack;
                     services = await changes.ApplyAsync(secured, cluster.Spec.Version, image, cancellationToken);
                     break;
-                case RestoreSnapshot:
-                    await Restore!(StackEndpoints.List(docker, services, observed.Hosts, access.SettingsFor));
-                    record = record with { IsRestoring = false };
-                    await records.SaveAsync(record, cancellationToken);
+                case StartFromSnapshot(var stage, _):
+                    services = await new SnapshotStart(context, docker, access, observed.Hosts, timeout)
+                        .RunAsync(certificates?.Secure(stack, stage) ?? stack, image, Snapshot!, cancellationToken);
                     break;
                 case SetUsers:
                     await users.ApplyAsync(services, cancellationToken);

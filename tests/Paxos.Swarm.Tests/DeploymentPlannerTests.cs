@@ -12,6 +12,7 @@ namespace Paxos.Swarm.Tests;
 public sealed class DeploymentPlannerTests
 {
     private static readonly DeploymentOptions Usual = new(AllowsDowntime: false);
+    private static readonly DeploymentOptions FromSnapshot = Usual with { Recovery = RecoverySource.Snapshot, Snapshot = "upload" };
     private static readonly CredentialsRecord NewFolder = new(Generation: 0, "first", ["ca"]);
 
     private SimulatedSwarm swarm = new();
@@ -70,20 +71,64 @@ public sealed class DeploymentPlannerTests
     }
 
     [Fact]
-    public void A_recovery_is_refused_while_the_store_serves_or_a_host_is_down_and_an_unfinished_one_blocks_deployments()
+    public void A_recovery_is_refused_while_the_store_serves_or_a_host_is_down()
     {
-        var recovery = Usual with { Recovery = RecoverySource.Snapshot };
-        Start(On("123", "12"));
-        Assert.Contains("'paxos' serves", TryDeploy(On("123", "12"), recovery), StringComparison.Ordinal);
+        Start(At("123", "12"));
+        Assert.Contains("'paxos' serves", TryDeploy(At("123", "12"), FromSnapshot), StringComparison.Ordinal);
         swarm.Down.UnionWith(["n2", "n3"]);
-        Assert.Contains("can run acceptor2, acceptor3, learner2", TryDeploy(On("123", "12"), recovery), StringComparison.Ordinal);
-        Assert.Contains("exactly one source", TryDeploy(On("144", "14"), Usual with { Recovery = 0 }), StringComparison.Ordinal);
+        Assert.Contains("can run acceptor2, acceptor3, learner2", TryDeploy(At("123", "12"), FromSnapshot), StringComparison.Ordinal);
+        Assert.Contains("exactly one source", TryDeploy(At("144", "14"), Usual with { Recovery = 0 }), StringComparison.Ordinal);
+        Assert.Contains("version 0.8.0 cannot", TryDeploy(At("144", "14", "0.8.0"), FromSnapshot), StringComparison.Ordinal);
+    }
 
-        Assert.Null(TryDeploy(On("144", "14"), recovery));
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public void No_deployment_makes_an_interrupted_recovery_serve_before_it_has_its_snapshot(bool removesStack)
+    {
+        Assert.Null(TryDeploy(At("123", "12"), FromSnapshot));
+        if (removesStack)
+        {
+            swarm.RemoveStack();
+        }
 
-        Assert.Contains("has not restored its snapshot", TryDeploy(On("144", "14")), StringComparison.Ordinal);
-        Assert.Null(TryDeploy(On("144", "14"), recovery));
+        TryDeploy(At("123", "12"));
+
+        Assert.Equal((null, true), (swarm.Serving, swarm.AwaitsSnapshot));
+        Assert.Null(TryDeploy(At("123", "12"), FromSnapshot));
         Assert.Equal(2, swarm.Record!.Recoveries);
+    }
+
+    // Applications may have written since.
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public void A_recovery_that_was_interrupted_after_its_upload_is_not_repeated_and_deployments_finish_it(bool removesStack)
+    {
+        Assert.Null(TryDeploy(At("123", "12"), FromSnapshot));
+        swarm.Upload();
+        var store = swarm.Serving;
+        Assert.Contains("'paxos' serves", TryDeploy(At("123", "12"), FromSnapshot), StringComparison.Ordinal);
+        if (removesStack)
+        {
+            swarm.RemoveStack();
+        }
+
+        Assert.Null(TryDeploy(At("123", "12")));
+        Assert.Null(TryDeploy(At("123", "12")));
+
+        Assert.NotNull(store);
+        Assert.Equal((store, false, false), (swarm.Serving, swarm.AwaitsSnapshot, swarm.Record!.IsRestoring));
+    }
+
+    [Fact]
+    public void A_store_that_an_earlier_version_had_begun_to_fill_must_be_recovered_again()
+    {
+        Start(At("123", "12"));
+        swarm.RecordPartialStore();
+
+        Assert.Contains("has not restored its snapshot", TryDeploy(At("123", "12")), StringComparison.Ordinal);
+        Assert.Null(TryDeploy(At("123", "12"), FromSnapshot));
     }
 
     [Theory]
@@ -163,6 +208,12 @@ public sealed class DeploymentPlannerTests
         };
 
         static string[] Names(string hosts) => [.. hosts.Select(number => $"n{number}")];
+    }
+
+    private static PaxosCluster At(string acceptors, string learners, string version = "0.9.0")
+    {
+        var cluster = On(acceptors, learners);
+        return cluster with { Spec = cluster.Spec with { Version = version } };
     }
 
     private static PaxosCluster WithTls(PaxosCluster cluster) =>

@@ -39,6 +39,16 @@ internal sealed class SimulatedSwarm(NodeLayout layout = NodeLayout.Separate)
         [.. HostNames.Select(name => new SwarmHost($"{name}-{joins[name]}", name, "", !Down.Contains(name), true, LabelsOf(name)))],
         LocalId: "manager");
 
+    /// <summary>Whether all learners have an uploaded file as their restore source.</summary>
+    public bool AwaitsSnapshot => plans.Count > 0 && plans.Where(plan => plan.Roles.Contains(NodeNames.Learner))
+        .All(plan => plan.Environment.GetValueOrDefault(NodeImage.VariableOf("restore-from"))?.Contains("/upload") == true);
+
+    /// <summary>Brings the learners the snapshot that they wait for.</summary>
+    public void Upload() => Settle(source: Led);
+
+    /// <summary>Makes the record that of a recovery by version 0.8.0, whose store served while it was filled.</summary>
+    public void RecordPartialStore() => Record = Record! with { IsRestoring = true };
+
     public void RemoveStack() => plans = [];
 
     /// <summary>A host of a removed stack joins again under its name, with a new disk.</summary>
@@ -89,7 +99,7 @@ internal sealed class SimulatedSwarm(NodeLayout layout = NodeLayout.Separate)
             .ToList();
         members[store] = staying.ToDictionary(plan => plan.Name, DiskOf);
         staying.ForEach(plan => volumes[DiskOf(plan)] = store);
-        if (areBlank && led is null || source == store || Serving == store)
+        if ((areBlank && led is null && !AwaitsSnapshot) || source == store || Serving == store)
         {
             Running(NodeNames.Learner).ToList().ForEach(plan => volumes.TryAdd(DiskOf(plan), store));
         }

@@ -19,7 +19,7 @@ page_has_help() {
 }
 
 pages_have_help() {
-  page_has_help paxos-node && page_has_help paxos-operator && page_has_help paxosctl && page_has_help paxosctl snapshot restore
+  page_has_help paxos-node && page_has_help paxos-operator && page_has_help paxosctl && page_has_help paxosctl snapshot save
 }
 
 # Types a line with tabs, then Ctrl-A and an 'echo' that shows what the line has become. Arguments: the shell, and its first command.

@@ -138,6 +138,13 @@ changes_password_without_a_host() {
   loses host3 && refuses 'no host is available for acceptor3' changes_password third && logs_in third
 }
 
+# Swarm's own configs and secrets could not carry such a store.
+fills_store() {
+  for number in {1..10}; do
+    printf '%01000000d' 0 | call put "/filler/$number" || return 1
+  done
+}
+
 # The command that the plan prints runs as it stands.
 rescues() {
   local command
@@ -145,10 +152,32 @@ rescues() {
   control "${command[@]:1}" --file "$work/rescue.snapshot"
 }
 
-recovers() {
+# paxosctl is killed as it opens its first tunnel to the new nodes, so they run and have not got the file.
+recovery_breaks_off() {
   hosts=host1,host4,host4
-  says 'orders_acceptor2-recovery1 on host4' orders recover --snapshot "$work/rescue.snapshot" \
-    && orders recover --snapshot "$work/rescue.snapshot" --yes && nothing_lost && logs_in third
+  cat > "$work/fatal-docker" << 'SCRIPT'
+#!/bin/sh
+[ "$1" = exec ] && docker service inspect orders_acceptor1 | grep -q recovery1 && kill -9 "$PPID" && exit
+exec docker "$@"
+SCRIPT
+  chmod +x "$work/fatal-docker" && says 'orders_acceptor1-recovery1 on host1' orders recover --snapshot "$work/rescue.snapshot" \
+    && ! PAXOS_DOCKER=$work/fatal-docker orders recover --snapshot "$work/rescue.snapshot" --yes \
+    && docker service inspect orders_acceptor1 | grep PAXOS_RESTORE_FROM
+}
+
+serves_nothing() {
+  refuses 'The snapshot has not arrived' orders deploy --timeout 20s \
+    && ! control --endpoints swarm://orders get '' --prefix --consistency s
+}
+
+# Argument: a file for the keys with their revisions and versions.
+lists_revisions() {
+  call get /filler/ --prefix --keys-only --consistency s -w fields | grep -E '^"(Key|CreateRevision|ModRevision|Version)"' > "$1"
+}
+
+recovers() {
+  says 'has the snapshot' orders recover --snapshot "$work/rescue.snapshot" --yes && cat "$work/said" && nothing_lost && logs_in third \
+    && lists_revisions "$work/revisions-after" && diff "$work/revisions" "$work/revisions-after"
 }
 
 serves_application_again() {
@@ -170,13 +199,17 @@ check_orders() {
   check "no write went to the other store" other_store_is_empty
   check "the application is deployed with its new certificate" deploys_application
   check_and_show "an older TLS folder is refused" keeps_revoked_password_out
+  check "the store grows to 10 MB" fills_store
+  check "its revisions are noted" lists_revisions "$work/revisions"
   check_and_show "a password changes while a host is down" changes_password_without_a_host
   check "a second host is lost" loses host2
   check_and_show "the status says that the store does not serve" says 'does not serve' control swarm status --stack orders
   check "a deployment does not call it ready" refuses 'does not serve' orders deploy --timeout 5s
   check "the survivor's state is saved" rescues
   check_and_show "a recovery onto lost hosts is refused" refuses 'No available host' orders recover --snapshot "$work/rescue.snapshot" --yes
-  check "a recovery keeps every write and password" recovers
+  check "a recovery breaks off before its upload" recovery_breaks_off
+  check "the new cluster serves nothing, also after a deployment" serves_nothing
+  check "a repeated recovery keeps every write, revision and password" recovers
   check "the application's address and certificate work" serves_application_again
   check "the resource leaves nothing to do" says 'All services are up to date' orders deploy
   check_and_show "options of a network that has outlived its stack are not ignored" refuses_other_network

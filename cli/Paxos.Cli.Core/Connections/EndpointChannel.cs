@@ -293,6 +293,4 @@ internal sealed class EtcdServices(GrpcChannel channel)
     public Maintenance.MaintenanceClient Maintenance { get; } = new(channel);
 
     public Auth.AuthClient Auth { get; } = new(channel);
-
-    public Restoring.RestoringClient Restoring { get; } = new(channel);
 }

@@ -1,6 +1,7 @@
 using System.CommandLine;
 using System.Text.Json.Nodes;
 using Grpc.Core;
+using Paxos.Api.Network;
 using Paxos.Backup.Format;
 using Paxos.Backup.Reading;
 using Paxos.Backup.Storage;

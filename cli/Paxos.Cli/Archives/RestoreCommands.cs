@@ -1,6 +1,7 @@
 using System.CommandLine;
 using System.Diagnostics;
 using System.Text.Json.Nodes;
+using Paxos.Api.Backups;
 using Paxos.Api.Files;
 using Paxos.Backup.Etcd;
 using Paxos.Backup.Format;
@@ -92,13 +93,14 @@ internal static class RestoreCommands
             var access = await arguments.ResolveAsync(parsed, context, cancellationToken);
             point = await arguments.CompleteAsync(point, parsed, context, cancellationToken);
             var (replay, id, _) = await ReplayAsync(access, point, context, cancellationToken);
-            await WriteAsync(path, BackupFile.LayOut(replay.State.Store.Snapshot()), id.ClusterId, context, cancellationToken);
+            var head = new SnapshotHead { ClusterId = id.ClusterId };
+            await WriteAsync(path, BackupFile.LayOut(replay.State.Store.Snapshot()), head, context, cancellationToken);
             context.Printer.Print(
                 ToJson(replay, id), output => Table.WriteFacts(output, [.. Describe(replay, id, context), ("File", path)]));
         });
     }
 
-    private static void CheckIsNew(string name, string? path)
+    public static void CheckIsNew(string name, string? path)
     {
         if (path is not null && (path.Length == 0 || Path.Exists(path) || !Directory.Exists(Path.GetDirectoryName(Path.GetFullPath(path)))))
         {
@@ -126,8 +128,8 @@ internal static class RestoreCommands
         },
         cancellationToken);
 
-    private static async Task WriteAsync(
-        string path, BoltWriter file, ulong id, CommandContext context, CancellationToken cancellationToken)
+    public static async Task WriteAsync(
+        string path, BoltWriter file, SnapshotHead head, CommandContext context, CancellationToken cancellationToken)
     {
         var partialPath = $"{path}.part";
         var bytesLeft = file.Length;
@@ -135,9 +137,9 @@ internal static class RestoreCommands
         try
         {
             File.Delete(partialPath);
-            await using (var output = Etcdctl.Snapshots.SnapshotSave.CreatePrivate(partialPath))
+            await using (var output = SnapshotFile.CreatePrivate(partialPath))
             {
-                await foreach (var (bytes, remaining) in BackupFile.EncodeAsync(file, new SnapshotHead { ClusterId = id }))
+                await foreach (var (bytes, remaining) in BackupFile.EncodeAsync(file, head))
                 {
                     await output.WriteAsync(bytes, cancellationToken);
                     bytesLeft = remaining;

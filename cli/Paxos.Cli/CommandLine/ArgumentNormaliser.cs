@@ -76,7 +76,7 @@ internal sealed class ArgumentNormaliser(Command root)
         }
         else
         {
-            Command = next;
+            Command = next is Signpost signpost ? throw signpost.Refuse() : next;
             options.Add(word);
         }
     }

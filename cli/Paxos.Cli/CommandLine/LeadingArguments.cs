@@ -25,7 +25,7 @@ internal sealed class LeadingArguments(RootCommand root, GlobalOptions globals)
         ["health"] = "endpoint health",
         ["mirror"] = "make-mirror",
         ["backup"] = "snapshot save",
-        ["restore"] = "snapshot restore",
+        ["restore"] = "backup restore",
         ["up"] = "local up",
         ["start"] = "local up",
         ["down"] = "local down",

@@ -1,8 +1,8 @@
 using System.CommandLine;
 using Grpc.Core;
+using Paxos.Api.Network;
 using Paxos.Cli.CommandLine;
 using Paxos.Cli.Commands;
-using Paxos.Cli.Connections;
 using Paxos.Cli.Failures;
 using Paxos.Cli.Output;
 using Paxos.Node.Protos.Etcd;

@@ -23,7 +23,7 @@ internal sealed class FolderRestore
     private readonly Option<string> urls = Text("--initial-advertise-peer-urls", "This member's peer URLs.", DefaultUrl);
     private readonly Option<long> bump = new("--bump-revision") { Description = "Added to the snapshot's revision." };
     private readonly Option<bool> marksCompacted = new("--mark-compacted") { Description = "Drops the history; needed with a bump." };
-    private readonly Option<bool> skipsHash = new("--skip-hash-check") { Description = "Accepts a file without a valid hash." };
+    private readonly Option<bool> skipsHash = SavedSnapshot.CreateSkipHashOption();
 
     public Command Create(CommandBinder offline)
     {
@@ -42,13 +42,7 @@ internal sealed class FolderRestore
             await using var snapshot = File.OpenRead(parsed.GetValue(file) is { Length: > 0 } path
                 ? path
                 : throw EtcdctlFailure.BadArguments("snapshot restore requires exactly one argument"));
-            var index = SnapshotRestore.Read(snapshot, checksHash: !parsed.GetValue(skipsHash), context, cancellationToken);
-            if (BoltReader.Open(new FileRegion(snapshot.SafeFileHandle, 0, snapshot.Length)) is null)
-            {
-                throw CommandFailure.Rejected($"'{snapshot.Name}' is from before version 0.3.0. Use 'paxosctl snapshot restore'.");
-            }
-
-            SnapshotStatus.WarnOfOmissions(index, context);
+            var index = SavedSnapshot.ReadForRestore(snapshot, checksHash: !parsed.GetValue(skipsHash), context, cancellationToken);
             await WriteAsync(snapshot, manifest, folder, cancellationToken);
             context.WriteError($"Restored {index.Keys.Count} keys of revision {index.Head.Revision} to {folder}.");
         });
@@ -69,7 +63,7 @@ internal sealed class FolderRestore
 
     private static async Task CopyAsync(Stream source, string path, CancellationToken cancellationToken)
     {
-        await using var target = SnapshotSave.CreatePrivate(path);
+        await using var target = SnapshotFile.CreatePrivate(path);
         source.Position = 0;
         await source.CopyToAsync(target, cancellationToken);
         target.Sync();
@@ -87,8 +81,8 @@ internal sealed class FolderRestore
 
     private long ReadBump(ParseResult parsed) => parsed.GetValue(bump) switch
     {
-        (< 0 or > SavedSnapshot.RevisionMax) and var wrong =>
-            throw EtcdctlFailure.BadArguments($"--bump-revision must be 0 to {SavedSnapshot.RevisionMax}. It is {wrong}."),
+        (< 0 or > SnapshotFile.RevisionMax) and var wrong =>
+            throw EtcdctlFailure.BadArguments($"--bump-revision must be 0 to {SnapshotFile.RevisionMax}. It is {wrong}."),
         var number when parsed.GetValue(marksCompacted) == (number > 0) => number,
         _ => throw EtcdctlFailure.BadArguments("--mark-compacted and a --bump-revision above 0 need each other. Give both or neither."),
     };

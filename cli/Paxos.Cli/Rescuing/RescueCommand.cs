@@ -1,5 +1,4 @@
 using System.CommandLine;
-using Paxos.Cli.CommandLine;
 using Paxos.Cli.Commands;
 using Paxos.Cli.Connections;
 using Paxos.Cli.Etcdctl.Snapshots;
@@ -32,16 +31,10 @@ internal static class RescueCommand
         };
         var from = new Option<string>("--from") { Description = "The most advanced learner.", HelpName = "NAME" };
         var file = new Option<string>("--file") { Description = "The snapshot to write; default: rescue-ID.snapshot.", HelpName = "FILE" };
-        var to = new Option<string>("--to")
-        {
-            Description = "The endpoints of a new, empty cluster to restore the snapshot into.",
-            HelpName = "HOST:PORT,…",
-        };
         var command = new Command("begin", "Saves the newest surviving state as a snapshot for a new cluster. Writes may be lost.")
         {
-            cluster, lost, from, file, to,
+            cluster, lost, from, file,
         };
-        var security = SecurityOptions.AddForDestination(command);
         return binder.Bind(command, async (parsed, context, cancellationToken) =>
         {
             if (parsed.GetValue(cluster) is not { } id || parsed.GetValue(from) is not { } learner
@@ -50,18 +43,13 @@ internal static class RescueCommand
                 throw CommandFailure.Usage("'rescue begin' needs --cluster, --lost and --from. 'paxosctl rescue plan' shows them.");
             }
 
-            var settings = await security.ReadAsync(new(parsed), defaults: null, context.Environment, cancellationToken);
-            using var target = parsed.GetValue(to) is { } endpoints
-                ? new CommandContext(
-                    context.Environment, Endpoint.ParseList(endpoints, settings), OutputFormat.Table, context.Timeout, advice: null)
-                : null;
             var request = new RescueExportRequest { ClusterId = id, Lost = { disks }, Learner = learner };
-            await BeginAsync(request, parsed.GetValue(file), context, target, cancellationToken);
+            await BeginAsync(request, parsed.GetValue(file), context, cancellationToken);
         });
     }
 
     private static async Task BeginAsync(
-        RescueExportRequest request, string? path, CommandContext context, CommandContext? target, CancellationToken cancellationToken)
+        RescueExportRequest request, string? path, CommandContext context, CancellationToken cancellationToken)
     {
         var plan = await ReadPlanAsync(context, cancellationToken);
         path ??= $"rescue-{plan.ClusterId}.snapshot";
@@ -70,34 +58,18 @@ internal static class RescueCommand
             throw CommandFailure.Usage($"--file must be the name of a new file, so that no backup is overwritten. It is '{path}'.");
         }
 
-        if (target is not null)
-        {
-            // Fails early if the target cluster already has keys.
-            await new RestoredKeys(target).FindAsync([], continues: false, cancellationToken);
-        }
-
         await context.Environment.Error.WriteLineAsync("Looking for the lost disks for 10 s.");
         await SnapshotSave.SaveAsync(
             path, context, channel => channel.Rescue.Export(request, cancellationToken: cancellationToken), cancellationToken);
         await using var snapshot = File.OpenRead(path);
-        RescueOutput.PrintSaved(context, plan, SavedSnapshot.ReadHead(snapshot), path);
-        try
-        {
-            context.Printer.PrintMessage(target is null
-                ? AdviseRestore(context, path)
-                : await SnapshotRestore.RestoreAsync(snapshot, target, bumpBy: null, continues: false, cancellationToken)
-                    + ". Stop the old cluster permanently, and give applications the new one's addresses.");
-        }
-        catch (CommandFailure failure)
-        {
-            throw CommandFailure.Rejected(
-                $"{failure.Message} The rescued state is safe: resume at the new cluster with paxosctl snapshot restore --continue {path}");
-        }
+        RescueOutput.PrintSaved(context, plan, SavedSnapshot.Read(snapshot, checksHash: true, context, cancellationToken).Head, path);
+        context.Printer.PrintMessage(AdviseRestore(context, path));
     }
 
     private static string AdviseRestore(CommandContext context, string path) => context.Endpoints[0].Settings.Origin is null
-        ? $"Stop the old cluster permanently, start a new one with empty data folders, and run: paxosctl snapshot restore {path}"
-        : $"Name hosts that are up in the resource, and run: paxosctl swarm recover -f FILE --snapshot {path}";
+        ? "Stop the old cluster permanently. Start a new one with empty data folders, and give every learner the file and the setting: "
+            + $"--restore-from {ShellWord.Quote(Path.GetFullPath(path))}"
+        : $"Name hosts that are up in the resource, and run: paxosctl swarm recover -f FILE --snapshot {ShellWord.Quote(path)}";
 
     // Effect.None marks the call as read-only, so it is safe to retry.
     private static Task<RescuePlan> ReadPlanAsync(CommandContext context, CancellationToken cancellationToken) =>

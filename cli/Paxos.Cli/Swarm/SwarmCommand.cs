@@ -4,7 +4,6 @@ using Paxos.Cli.CommandLine;
 using Paxos.Cli.Commands;
 using Paxos.Cli.Etcdctl.Snapshots;
 using Paxos.Cli.Failures;
-using Paxos.Cli.Output;
 using Paxos.Swarm;
 using Paxos.Swarm.Rollout;
 using Paxos.Swarm.Rollout.Docker;
@@ -17,9 +16,6 @@ internal static class SwarmCommand
 {
     private static readonly TimeSpan DeployTimeout = TimeSpan.FromMinutes(3);
     private static readonly TimeSpan UpgradeTimeout = TimeSpan.FromMinutes(2);
-
-    // Docker may need seconds to open a tunnel while it starts the new nodes, and a failed call costs a whole new recovery.
-    private static readonly TimeSpan RestoreCallTimeout = TimeSpan.FromSeconds(30);
 
     public static Command Create(CommandBinder binder) => new("swarm", "Runs a cluster on Docker Swarm.")
     {
@@ -131,33 +127,25 @@ internal static class SwarmCommand
 
             // A damaged file is found before the survivors stop.
             await using var stream = source == RecoverySource.Snapshot ? File.OpenRead(parsed.GetValue(snapshot)!) : null;
-            var index = stream is null ? null : SnapshotRestore.Read(stream, checksHash: true, context, cancellationToken);
+            if (stream is not null)
+            {
+                var index = SavedSnapshot.ReadForRestore(stream, checksHash: true, context, cancellationToken);
+                SavedSnapshot.Decode(stream, () => BackupReader.ReadUsers(index));
+            }
+
             var access = new StackAccess(cluster.Metadata.Name, await ReadAccessAsync(binder, parsed, folder, cancellationToken), path);
-            var options = new DeploymentOptions(AllowsDowntime: false) { Recovery = source };
+            var upload = stream is null ? null : UploadName.Of(stream).ToString();
+            var options = new DeploymentOptions(AllowsDowntime: false) { Recovery = source, Snapshot = upload };
             await new StackDeployment(context, cluster, access, options, context.TimeoutOr(DeployTimeout))
             {
                 IsDryRun = !parsed.GetValue(yes),
-                Restore = endpoints => RestoreAsync(context, index!, endpoints, cancellationToken),
+                Snapshot = stream,
             }.RunAsync(cancellationToken);
             if (!parsed.GetValue(yes))
             {
                 context.WriteWarning("nothing was changed. To recover, add --yes.");
             }
         });
-    }
-
-    private static async Task RestoreAsync(
-        CommandContext context, BackupIndex index, IReadOnlyList<Endpoint> endpoints, CancellationToken cancellationToken)
-    {
-        using var target = new CommandContext(context.Environment, endpoints, OutputFormat.Table, RestoreCallTimeout, advice: null);
-        try
-        {
-            context.WriteError($"{await SnapshotRestore.RestoreAsync(index, target, bumpBy: null, continues: false, cancellationToken)}.");
-        }
-        catch (CommandFailure failure)
-        {
-            throw CommandFailure.Rejected($"{failure.Message} To begin again on new volumes, repeat this command as it is.");
-        }
     }
 
     private static Command Status(CommandBinder binder)

@@ -91,6 +91,9 @@ public sealed class BackupIndex(Func<byte[], KeyValue> decode)
 
     public bool LacksLease(SavedKey key) => key.Lease != 0 && !leases.ContainsKey(key.Lease);
 
+    /// <summary>Decodes the bytes of a key's or a change's region.</summary>
+    public KeyValue Decode(byte[] bytes) => decode(bytes);
+
     public KeyValue Read(SavedKey key)
     {
         var pair = decode(key.Place.Read());

@@ -4,7 +4,7 @@ using Grpc.Core;
 namespace Paxos.Api.Backups;
 
 /// <summary>
-/// Tells a client the limits that it needs to predict whether data, such as a snapshot to restore, fits into the store. They are sent as
+/// Tells a client the limits that it needs to predict whether data, such as the writes of an undo, fits into the store. They are sent as
 /// gRPC trailers of etcd's <c>Status</c> when a replica's (learner's) memory would fill up before the configured quota is reached.
 /// </summary>
 /// <remarks>

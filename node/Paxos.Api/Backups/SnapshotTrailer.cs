@@ -11,7 +11,10 @@ public static class SnapshotTrailer
     /// <summary>
     /// Whether the file ends with a hash. The content's length is a multiple of 512. A plain copy of etcd's database has no hash.
     /// </summary>
-    public static bool IsPresent(FileStream file) => file.Length % BlockBytes == SHA256.HashSizeInBytes;
+    public static bool IsPresent(FileStream file) => Fits(file.Length);
+
+    /// <summary>Whether a file of this length ends with a hash.</summary>
+    public static bool Fits(long length) => length % BlockBytes == SHA256.HashSizeInBytes;
 
     /// <param name="advance">Receives the number of bytes that were just read.</param>
     public static bool Matches(FileStream file, Action<int> advance)

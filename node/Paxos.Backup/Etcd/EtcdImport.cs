@@ -18,9 +18,9 @@ public sealed record EtcdImport(KeyValueStore Store, ulong Hash, int LargestEntr
     /// <exception cref="InvalidDataException">The file is damaged, or its content is invalid.</exception>
     public static BackupIndex ReadIndex(FileRegion file, WorkProgress progress)
     {
-        var database = BoltReader.Open(file) ?? throw new InvalidDataException("it is not a bbolt file");
-        progress.Begin("Checking the snapshot", database.Length, "entries");
-        return BackupReader.Read(database, bytes => progress.Add(bytes, 1), keepsHistory: true);
+        progress.Begin("Checking the snapshot", file.Length, "entries");
+        return SnapshotFile.ReadIndex(file, bytes => progress.Add(bytes, 1), keepsHistory: true)
+            ?? throw new InvalidDataException("it is not a snapshot");
     }
 
     /// <exception cref="InvalidDataException">The file is damaged, or its content is invalid.</exception>
@@ -73,7 +73,7 @@ public sealed record EtcdImport(KeyValueStore Store, ulong Hash, int LargestEntr
         {
             throw new Storage.BackupException(
                 $"The users and roles cannot be loaded. {refusal.Message} Correct them in etcd and save a new snapshot, "
-                + "or start with empty folders and run 'paxosctl snapshot restore --without-users FILE'.");
+                + "or restore the file that 'paxosctl snapshot copy FILE NEW --without-users' writes.");
         }
 
         importer.Add(access.State);
@@ -94,7 +94,7 @@ public sealed record EtcdImport(KeyValueStore Store, ulong Hash, int LargestEntr
             // A change without a file region (Place) is a deletion.
             var (key, revision, fileRegion) = changes[changeIndex];
             var bytes = fileRegion?.Read() ?? key.ToByteArray();
-            var pair = fileRegion is null ? new Pair { Key = key, ModRevision = revision } : SavedPair.Parse(bytes);
+            var pair = fileRegion is null ? new Pair { Key = key, ModRevision = revision } : index.Decode(bytes);
             var isLeaseMissing = index.LacksLease(new(default, pair.Lease)) && index.Keys.GetValueOrDefault(key).Place == fileRegion;
             importer.Add(new KeyValue(key.Memory, pair.Value.Memory, pair.CreateRevision, revision, pair.Version)
             {

@@ -31,6 +31,9 @@ public sealed record OriginSource(ArchiveAccess Access, RestorePoint Point, long
     /// <summary>Whether the owner has given no <see cref="Bump"/>, so that the clock gives the revision.</summary>
     internal bool JumpsByClock { get; init; }
 
+    /// <summary>What a snapshot file must fit; null for no limits.</summary>
+    internal RestoreLimits? Limits { get; init; }
+
     internal RestoreSetting Setting => IsOptional ? RestoreSetting.OrBlank : RestoreSetting.Explicit;
 
     /// <summary>Splits <c>SOURCE#POINT</c>.</summary>
@@ -74,7 +77,7 @@ public sealed record OriginSource(ArchiveAccess Access, RestorePoint Point, long
         var isFile = Access.Location.Bucket is null && File.Exists(Access.Location.Path);
         if (Access.Location.Bucket is null && !Path.Exists(Access.Location.Path))
         {
-            throw new BackupException(
+            throw UploadName.FromPath(Access.Location.Path) is not null ? AwaitUpload() : new BackupException(
                 $"{Access.Location} does not exist, or is hidden from this program's user. Check the path, the mount and the permissions "
                 + "of its parent folders. The Debian package's systemd unit cannot access /home, /root or /tmp.");
         }
@@ -110,6 +113,9 @@ public sealed record OriginSource(ArchiveAccess Access, RestorePoint Point, long
     internal long JumpFrom(long highest, DateTimeOffset now) =>
         JumpsByClock ? RevisionJump.Above(highest, now.ToUnixTimeMilliseconds()) : highest + Bump;
 
+    private static BackupException AwaitUpload() => new(
+        "The snapshot has not arrived. If its upload was interrupted, repeat: paxosctl swarm recover -f FILE --snapshot FILE --yes");
+
     private BackupException Mismatch(Origin agreed) => new(
         $"The cluster is being restored from {agreed}, but {Access.Location} contains different data. "
         + "Set restore-from to the same snapshot or archive on all learners.");
@@ -127,15 +133,20 @@ public sealed record OriginSource(ArchiveAccess Access, RestorePoint Point, long
         {
             using var file = File.OpenRead(path);
             progress.Begin("Checking the snapshot's hash", file.Length);
-            if (SnapshotTrailer.IsPresent(file) && !SnapshotTrailer.Matches(file, bytes => progress.Add(bytes)))
+            if (!SnapshotTrailer.IsPresent(file))
+            {
+                throw new BackupException($"{path} ends without a hash, so it may be damaged or incomplete. If it is a copy of etcd's "
+                    + "member/snap/db, restore the file that 'paxosctl snapshot copy FILE NEW --skip-hash-check' writes.");
+            }
+
+            if (!SnapshotTrailer.Matches(file, bytes => progress.Add(bytes)))
             {
                 throw new InvalidDataException("its hash does not match its content");
             }
 
             var index = EtcdImport.ReadIndex(new FileRegion(file.SafeFileHandle, 0, file.Length), progress);
-            string[] warnings =
-                SnapshotTrailer.IsPresent(file) ? [] : [$"{path} has no hash at its end, so corrupted values cannot be detected."];
-            warnings.Concat(index.DescribeOmissions()).ToList().ForEach(warn);
+            Limits?.Check(index);
+            index.DescribeOmissions().ToList().ForEach(warn);
             var (store, hash, _) = EtcdImport.Load(index, progress, spill);
 
             // A rescue continues its cluster's history, so the archive does not end up with two current ones.
@@ -147,8 +158,7 @@ public sealed record OriginSource(ArchiveAccess Access, RestorePoint Point, long
             or UnauthorizedAccessException)
         {
             throw new BackupException(
-                $"{path} cannot be loaded: {failure.Message.TrimEnd('.')}. Give a readable file from 'snapshot save' of etcd or of version "
-                + "0.3.0 or later; 'paxosctl snapshot restore' accepts older files.",
+                $"{path} cannot be loaded: {failure.Message.TrimEnd('.')}. Give a readable file from 'snapshot save'.",
                 failure);
         }
     }

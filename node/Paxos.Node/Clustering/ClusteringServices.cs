@@ -16,6 +16,7 @@ internal static class ClusteringServices
         services.AddSingleton<RemovalMonitor>();
 
         services.AddHook<IStatusContributor, RescueFile>();
+        services.AddSingleton<SnapshotUpload>();
         services.AddSingleton<RescueService>();
         services.AddSingleton<RescueSourceService>();
         return services;

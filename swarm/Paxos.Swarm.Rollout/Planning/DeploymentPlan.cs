@@ -10,6 +10,9 @@ internal sealed record DeploymentOptions(bool AllowsDowntime)
 
     /// <summary>Where a new cluster on new volumes gets its data; null to keep the cluster.</summary>
     public RecoverySource? Recovery { get; init; }
+
+    /// <summary>For <see cref="RecoverySource.Snapshot"/>, the name under which the learners wait for the file.</summary>
+    public string? Snapshot { get; init; }
 }
 
 internal enum RecoverySource
@@ -46,8 +49,8 @@ internal sealed record SaveRecord() : DeploymentStep;
 /// <summary>Brings all services to the desired stack with this stage of TLS, and waits until they are ready.</summary>
 internal sealed record ChangeServices(TlsStage Stage, IReadOnlyList<string> Lines) : DeploymentStep(Lines);
 
-internal sealed record RestoreSnapshot()
-    : DeploymentStep("Restore the snapshot. Applications must not run until then, or they see a part of the keys.");
+/// <summary>Starts a new cluster's services, brings a learner the snapshot, and waits until they are ready.</summary>
+internal sealed record StartFromSnapshot(TlsStage Stage, IReadOnlyList<string> Lines) : DeploymentStep(Lines);
 
 internal sealed record SetUsers() : DeploymentStep("Make the users and roles match spec.auth.");
 

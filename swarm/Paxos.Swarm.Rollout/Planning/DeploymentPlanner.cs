@@ -23,15 +23,16 @@ internal sealed class DeploymentPlanner
         this.options = options;
         known = DiskRules.Recall(Name, observed);
 
+        // Learners that wait for a snapshot serve nothing before they have all of it.
+        known = known?.Snapshot is not null && observed.Health.Serves == Serving.Yes ? known.AsRestored() : known;
+
         // Running nodes keep their web ports and their names, even when other nodes or the version change.
         var webPorts = Kept.Where(service => service.Ports.ContainsKey(NodeImage.WebPort))
             .ToDictionary(service => service.Node, service => service.Ports[NodeImage.WebPort], StringComparer.Ordinal);
         var stack = StackGenerator.Generate(cluster, webPorts).AdaptTo(observed.LoggingDriver, observed.EngineMajor);
         var hasAliases = observed.Services.Any(service => ServiceAlias.IsIn(service.Spec));
-        Stack = stack with
-        {
-            Services = [.. stack.Services.Select(plan => (hasAliases ? plan.WithAlias() : plan) with { Recoveries = Recoveries })],
-        };
+        var services = stack.Services.Select(plan => (hasAliases ? plan.WithAlias() : plan) with { Recoveries = Recoveries });
+        Stack = stack with { Services = [.. services.Select(AwaitSnapshot)] };
     }
 
     /// <summary>The desired services, without their TLS settings.</summary>
@@ -47,6 +48,9 @@ internal sealed class DeploymentPlanner
     private string Name => cluster.Metadata.Name;
 
     private int Recoveries => (known?.Recoveries ?? 0) + (options.Recovery is null ? 0 : 1);
+
+    // It stays in the services until the store has served, so that no deployment in between starts an empty one.
+    private string? AwaitedSnapshot => options.Recovery is null ? known?.Snapshot : options.Snapshot;
 
     /// <param name="folder">Null unless <see cref="NeedsFolder"/>.</param>
     /// <exception cref="CommandFailure">The deployment is refused.</exception>
@@ -70,6 +74,12 @@ internal sealed class DeploymentPlanner
         }
 
         CheckChange(difference, folder, now);
+        if (AwaitedSnapshot is not null)
+        {
+            steps.Add(new Warn($"The recovery of '{Name}' was interrupted. If its snapshot had not arrived, the nodes wait for it, and "
+                + "you must repeat it: paxosctl swarm recover -f FILE --snapshot FILE --yes"));
+        }
+
         var doubtful = FindDoubtful(difference);
         if (doubtful.Count > 0)
         {
@@ -82,6 +92,10 @@ internal sealed class DeploymentPlanner
         return new(stack, known ?? new() { Disks = disks }, [.. steps, new SaveRecord(), .. PlanChange(difference)]);
     }
 
+    private ServicePlan AwaitSnapshot(ServicePlan plan) => AwaitedSnapshot is { } file && plan.Roles.Contains(NodeNames.Learner)
+        ? plan.With(NodeImage.VariableOf("restore-from"), $"{NodeImage.DataFolder}/{file}")
+        : plan;
+
     private DeploymentPlan PlanRecovery(RecoverySource source, StackDifference difference, List<DeploymentStep> steps)
     {
         StackRules.CheckRecovery(cluster.Spec, Stack, observed, source);
@@ -92,6 +106,7 @@ internal sealed class DeploymentPlanner
             Disks = StackRecord.ListDisks(Stack, observed.Hosts),
             Recoveries = Recoveries,
             IsRestoring = source == RecoverySource.Snapshot,
+            Snapshot = options.Snapshot,
             Credentials = known?.Credentials,
         };
 
@@ -102,7 +117,7 @@ internal sealed class DeploymentPlanner
 
     private void CheckChange(StackDifference difference, FolderObservation? folder, DateTimeOffset now)
     {
-        if (known?.IsRestoring == true)
+        if (known is { IsRestoring: true, Snapshot: null })
         {
             throw CommandFailure.Rejected($"The recovery of '{Name}' has not restored its snapshot, so keys may be missing. No service "
                 + "was changed. Repeat it: paxosctl swarm recover -f FILE --snapshot FILE --yes");
@@ -169,12 +184,10 @@ internal sealed class DeploymentPlanner
             yield return new ChangeServices(TlsStage.Moving, []);
         }
 
-        yield return new ChangeServices(Stage, [.. Describe(difference)]);
-        if (options.Recovery == RecoverySource.Snapshot)
-        {
-            yield return new RestoreSnapshot();
-        }
-
+        const string Upload = "Send the snapshot to a learner. The store serves when it has all of it. Then the learners restart once.";
+        yield return options.Recovery == RecoverySource.Snapshot
+            ? new StartFromSnapshot(Stage, [.. Describe(difference), Upload])
+            : new ChangeServices(Stage, [.. Describe(difference)]);
         if (!options.Renews && spec.Auth.Enabled)
         {
             yield return new SetUsers();

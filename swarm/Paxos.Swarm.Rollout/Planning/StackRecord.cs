@@ -15,10 +15,18 @@ internal sealed record StackRecord
     /// <summary>How often a new cluster has begun on new volumes. Their names have this number.</summary>
     public int Recoveries { get; init; }
 
-    /// <summary>Whether the store still waits for the snapshot of a recovery.</summary>
+    /// <summary>Whether the store has not been seen to serve since a recovery from a snapshot began.</summary>
     public bool IsRestoring { get; init; }
 
+    /// <summary>
+    /// The file that the learners then wait for. Version 0.8.0 recorded none: it wrote keys into a store that served already, so such a
+    /// store may have a part of them.
+    /// </summary>
+    public string? Snapshot { get; init; }
+
     public CredentialsRecord? Credentials { get; init; }
+
+    public StackRecord AsRestored() => this with { IsRestoring = false, Snapshot = null };
 
     public static IReadOnlyList<DiskRecord> ListDisks(IEnumerable<StackService> services, SwarmHosts hosts) =>
         [.. services.Where(service => service.HasDisk).Select(service => DiskRecord.On(service.Node, hosts.HolderOf(service.Constraints)))];

@@ -7,6 +7,8 @@ namespace Paxos.Swarm.Rollout.Planning;
 /// <summary>Refuses changes that Swarm would ignore, or stop halfway through.</summary>
 internal static class StackRules
 {
+    private static readonly Version FirstWithUploads = new(0, 9, 0);
+
     /// <summary>The resource may be older than the running stack, so a deployment never changes the image as a side effect.</summary>
     public static void CheckImage(StackDifference difference)
     {
@@ -95,7 +97,7 @@ internal static class StackRules
     /// <summary>Refuses a recovery that is not needed, has no single source, or could not start after the former nodes are gone.</summary>
     public static void CheckRecovery(ClusterSpec spec, StackPlan stack, StackObservation observed, RecoverySource source)
     {
-        if (observed.Health.Serves == Serving.Yes && observed.Record?.IsRestoring != true)
+        if (observed.Health.Serves == Serving.Yes && observed.Record is not { IsRestoring: true, Snapshot: null })
         {
             throw CommandFailure.Rejected($"'{stack.Cluster}' serves, so nothing was changed. To replace its store all the same, remove "
                 + $"the stack first: docker stack rm {stack.Cluster}");
@@ -105,6 +107,13 @@ internal static class StackRules
         {
             throw CommandFailure.Usage("A recovery needs exactly one source: spec.bootstrap.fromBackup or spec.replicaOf in the resource, "
                 + $"--snapshot FILE, or --empty. It has {(source == RecoverySource.Resource ? "none" : "two")}.");
+        }
+
+        if (source == RecoverySource.Snapshot
+            && Version.TryParse(spec.Version.Split('-')[0], out var version) && version < FirstWithUploads)
+        {
+            throw CommandFailure.Rejected($"Nodes of version {spec.Version} cannot be sent a snapshot, so nothing was changed. Set "
+                + $"spec.version to {FirstWithUploads} or later.");
         }
 
         // The placement of a single host is labelled later.

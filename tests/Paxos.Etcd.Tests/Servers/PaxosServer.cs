@@ -11,10 +11,11 @@ internal sealed class PaxosServer : IServer
 
     private readonly ProcessCluster cluster;
 
-    private PaxosServer(IReadOnlyList<LocalNode> nodes)
+    private PaxosServer(IReadOnlyList<LocalNode> nodes, string[] settings)
     {
         Endpoints = [.. nodes.Select(node => $"{Loopback}:{node.ClientPort}")];
-        cluster = new ProcessCluster(ServerFolder.Create(), [.. nodes.Select(node => new NodePlace(node, Loopback, NodeUnderTest.Path))]);
+        cluster = new ProcessCluster(
+            ServerFolder.Create(), [.. nodes.Select(node => new NodePlace(node, Loopback, NodeUnderTest.Path))], settings);
     }
 
     /// <inheritdoc/>
@@ -30,9 +31,9 @@ internal sealed class PaxosServer : IServer
         new($"node{number}", AllRoles, FreePorts.Take(), FreePorts.Take(), FreePorts.Take(), HasDisk: true);
 
     /// <summary>Starts that many nodes, node1 and so on, and waits until all are ready.</summary>
-    public static async Task<PaxosServer> StartAsync(int processes = 1)
+    public static async Task<PaxosServer> StartAsync(int processes = 1, params string[] settings)
     {
-        var server = new PaxosServer([.. Enumerable.Range(1, processes).Select(Place)]);
+        var server = new PaxosServer([.. Enumerable.Range(1, processes).Select(Place)], settings);
         try
         {
             server.cluster.StartMissing();

@@ -20,7 +20,7 @@ public sealed class CompletionTests
     [InlineData("paxosctl __complete nodes -o j", "json :4")]
     [InlineData("paxosctl __complete nodes --output=y", "--output=yaml :4")]
     [InlineData("paxosctl __complete get ", ":4")]
-    [InlineData("paxosctl __complete snapshot restore ", ":0")]
+    [InlineData("paxosctl __complete snapshot status ", ":0")]
     [InlineData("paxosctl __complete swarm deploy -f ", ":0")]
     [InlineData("kubectl_complete-paxos re", "report restart recover render :4")]
     [InlineData("kubectl_complete-paxos status -w", "-w :4")]

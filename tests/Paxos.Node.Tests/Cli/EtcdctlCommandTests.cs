@@ -15,7 +15,7 @@ public sealed class EtcdctlCommandTests
     [InlineData("compaction")]
     [InlineData("lease")]
     [InlineData("endpoint")]
-    [InlineData("snapshot restore")]
+    [InlineData("snapshot copy")]
     [InlineData("bench")]
     [InlineData("lock")]
     [InlineData("make-mirror")]
@@ -38,7 +38,7 @@ public sealed class EtcdctlCommandTests
     [InlineData(4, "bad sort target COLOUR", "get", "a", "--sort-by", "COLOUR")]
     [InlineData(128, "A value must have at most 1572864 bytes", "put", "a")]
     [InlineData(1, "Nothing was written.", "put", "a", "b", "--endpoints", "127.0.0.1:1", "--timeout", "2s")]
-    [InlineData(1, "'/' is a folder, but a file is required.", "snapshot", "restore", "/")]
+    [InlineData(1, "'/' is a folder, but a file is required.", "snapshot", "status", "/")]
     [InlineData(1, "cannot be reached", "get", "a", "--endpoints", "http://127.0.0.1:1", "--timeout", "2s")]
     public async Task Failures_end_with_etcdctls_exit_codes(int exitCode, string expected, params string[] arguments)
     {

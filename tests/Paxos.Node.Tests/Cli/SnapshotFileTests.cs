@@ -3,6 +3,7 @@ using System.Security.Cryptography;
 using Google.Protobuf;
 using Paxos.Api.Backups;
 using Paxos.Backup.Etcd;
+using Paxos.Backup.Storage;
 using Paxos.Cli.Etcdctl.Snapshots;
 using Paxos.Cli.Failures;
 using Paxos.Node.Protos;
@@ -12,8 +13,8 @@ using KeyValue = Paxos.Node.Protos.Etcd.KeyValue;
 
 namespace Paxos.Node.Tests.Cli;
 
-/// <summary>Which files a restore accepts, and that it writes nothing of the others.</summary>
-public sealed class SnapshotFileTests : IAsyncLifetime, IDisposable
+/// <summary>Which files a restore accepts, in paxosctl and in a learner alike.</summary>
+public sealed class SnapshotFileTests : IDisposable
 {
     // The pages of the sample: two leaves, their branch, and the list of buckets.
     private const int Page = 4096;
@@ -22,13 +23,10 @@ public sealed class SnapshotFileTests : IAsyncLifetime, IDisposable
     private const int Buckets = 6 * Page;
 
     private readonly ScratchFolder folder = new();
-    private EtcdPort port = null!;
 
     private string Saved => Path.Combine(folder.Path, "saved");
 
-    public async Task InitializeAsync() => port = await EtcdPort.StartAsync();
-
-    public async Task DisposeAsync() => await port.DisposeAsync();
+    private string Copy => Path.Combine(folder.Path, "copy");
 
     public void Dispose() => folder.Dispose();
 
@@ -56,17 +54,16 @@ public sealed class SnapshotFileTests : IAsyncLifetime, IDisposable
     }
 
     [Fact]
-    public async Task Files_that_are_cut_changed_foreign_or_too_large_are_refused()
+    public async Task Files_that_are_cut_changed_or_foreign_are_refused()
     {
         var file = await SampleAsync();
 
         await AssertRefusedAsync([], "is not a snapshot");
         await AssertRefusedAsync(new byte[3 * Page], "is not a snapshot");
         await AssertRefusedAsync(file[..Branch], "truncated after 5 of 7 pages");
-        await AssertRefusedAsync(file, "add --skip-hash-check");
+        await AssertRefusedAsync(file, "--skip-hash-check");
         await AssertRefusedAsync([.. file, .. new byte[32]], "its hash does not match");
-        await AssertRefusedAsync(WithHash(Legacy(keys: 2)), "is inconsistent with the earlier entries");
-        await AssertRefusedAsync(WithHash(await SampleAsync(lastBytes: 1_600_000)), "\"k9\" of 2 bytes with its value of 1600000 bytes");
+        await AssertRefusedAsync(WithHash(Legacy(keys: 3)), "is inconsistent with the earlier entries");
     }
 
     [Theory]
@@ -77,21 +74,23 @@ public sealed class SnapshotFileTests : IAsyncLifetime, IDisposable
         var file = await SampleAsync();
         file[torn + 32] ^= 1;
 
-        var outcome = await RunAsync([.. file, .. new byte[Page]], "restore", "--skip-hash-check");
+        var outcome = await RunAsync([.. file, .. new byte[Page]], "copy", Saved, Copy, "--skip-hash-check");
 
-        Assert.Equal("Restored 8 keys and 0 leases of revision 9\n", outcome.Output);
+        Assert.Equal($"Copied 8 keys of revision 9 to {Copy}.\n", outcome.Output);
+        Assert.Equal(8, RestoredFile.Load(Copy).Keys.Count);
     }
 
     [Fact]
-    public async Task The_format_of_earlier_versions_is_read()
+    public async Task The_format_of_earlier_versions_is_restored_with_its_revisions()
     {
-        var status = await RunAsync(WithHash(Legacy(keys: 1)), "status");
-        var restored = await RunAsync(WithHash(Legacy(keys: 1)), "restore");
+        var status = await RunAsync(WithHash(Legacy(keys: 2)), "status", Saved);
+        var restored = RestoredFile.Load(Saved);
 
-        Assert.EndsWith(", 5, 1, 512 B, \n", status.Output, StringComparison.Ordinal);
-        Assert.Equal("Restored 1 keys and 1 leases of revision 5\n", restored.Output);
-        var pair = (await port.Kv.RangeAsync(new() { Key = EtcdPort.Bytes("a") })).Kvs.Single();
-        Assert.Equal(("old", 7L), (pair.Value.ToStringUtf8(), pair.Lease));
+        Assert.EndsWith(", 5, 2, 512 B, \n", status.Output, StringComparison.Ordinal);
+        Assert.Equal(
+            [("a", 3, 5, 2, 7, 3), ("b", 2, 2, 1, 0, 0)],
+            from it in restored.Keys
+            select (it.Key, it.Pair.CreateRevision, it.Pair.ModRevision, it.Pair.Version, it.Pair.Lease, it.Pair.Value.Length));
     }
 
     [Fact]
@@ -99,14 +98,14 @@ public sealed class SnapshotFileTests : IAsyncLifetime, IDisposable
     {
         var refused = 0;
         await using var file = File.Create(Saved);
-        foreach (var sample in new[] { Legacy(keys: 1), await SampleAsync() })
+        foreach (var sample in new[] { Legacy(keys: 2), await SampleAsync() })
         {
             foreach (var offset in Enumerable.Range(0, sample.Length).Where(offset => offset % Page is < 110 or BoltFormat.NoteOffset))
             {
                 RandomAccess.Write(file.SafeFileHandle, sample, 0);
                 RandomAccess.Write(file.SafeFileHandle, [(byte)~sample[offset]], offset);
 
-                var failure = Record.Exception(() => SavedSnapshot.ReadHead(file));
+                var failure = Record.Exception(() => SavedSnapshot.Read(file, checksHash: true, _ => { }));
 
                 Assert.True(failure is null or EtcdctlFailure, $"Byte {offset}: {failure}");
                 refused += failure is null ? 0 : 1;
@@ -118,13 +117,15 @@ public sealed class SnapshotFileTests : IAsyncLifetime, IDisposable
 
     private static byte[] WithHash(byte[] content) => [.. content, .. SHA256.HashData(content)];
 
-    private static async Task<byte[]> SampleAsync(int lastBytes = 900)
+    private static async Task<byte[]> SampleAsync()
     {
         var pairs = Enumerable.Range(2, 8).Select(revision => (EtcdSchema.EncodeRevision(revision, 0, isTombstone: false), new KeyValue
         {
             Key = EtcdPort.Bytes($"k{revision}"),
+            CreateRevision = revision,
             ModRevision = revision,
-            Value = ByteString.CopyFrom(new byte[revision == 9 ? lastBytes : 900]),
+            Version = 1,
+            Value = ByteString.CopyFrom(new byte[896]),
         }.ToByteArray()));
         using var file = new MemoryStream();
         await foreach (var piece in new BoltWriter([BoltBucket.From(EtcdSchema.KeyBucket, [.. pairs])]).EncodeAsync(note: []))
@@ -142,6 +143,9 @@ public sealed class SnapshotFileTests : IAsyncLifetime, IDisposable
         new SnapshotEntry { Head = new() { Version = 1, Revision = 5 } }.WriteDelimitedTo(file);
         new SnapshotEntry { Lease = new() { Id = 7, GrantedSeconds = 600 } }.WriteDelimitedTo(file);
         var pair = new KeyValue { Key = EtcdPort.Bytes("a"), Value = EtcdPort.Bytes("old"), Lease = 7 };
+        (pair.CreateRevision, pair.ModRevision, pair.Version) = (3, 5, 2);
+        new SnapshotEntry { KeyValue = pair }.WriteDelimitedTo(file);
+        pair = new KeyValue { Key = EtcdPort.Bytes("b"), CreateRevision = 2, ModRevision = 2, Version = 1 };
         new SnapshotEntry { KeyValue = pair }.WriteDelimitedTo(file);
         new SnapshotEntry { End = new() { Keys = keys, Leases = 1 } }.WriteDelimitedTo(file);
         return bytes;
@@ -149,14 +153,16 @@ public sealed class SnapshotFileTests : IAsyncLifetime, IDisposable
 
     private async Task AssertRefusedAsync(byte[] file, string reason)
     {
-        var outcome = await RunAsync(file, "restore");
+        var outcome = await RunAsync(file, "copy", Saved, Copy);
+
         Assert.Contains(reason, outcome.Error, StringComparison.Ordinal);
-        Assert.Equal((1, 1), (outcome.ExitCode, port.Role.Revision));
+        Assert.Equal((1, false), (outcome.ExitCode, File.Exists(Copy)));
+        Assert.Throws<BackupException>(() => RestoredFile.Load(Saved));
     }
 
     private async Task<CommandLine.Outcome> RunAsync(byte[] file, params string[] arguments)
     {
         await File.WriteAllBytesAsync(Saved, file);
-        return await CommandLine.RunAsync(["--endpoints", port.Address["http://".Length..], "snapshot", .. arguments, Saved]);
+        return await CommandLine.RunAsync(["snapshot", .. arguments]);
     }
 }

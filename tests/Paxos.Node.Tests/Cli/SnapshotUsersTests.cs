@@ -7,7 +7,6 @@ using Paxos.Node.ClientApi.Etcd.Services;
 using Paxos.Node.Protos;
 using Paxos.Node.Protos.Etcd;
 using Paxos.Node.Tests.ClientApi.Etcd;
-using Paxos.Node.Tests.ClientApi.Users;
 using Paxos.Node.Tests.Disk;
 using Paxos.Protocol.Messages;
 using Paxos.Protocol.Store;
@@ -24,73 +23,33 @@ public sealed class SnapshotUsersTests : IAsyncLifetime, IDisposable
 
     private readonly ScratchFolder folder = new();
     private EtcdPort source = null!;
-    private EtcdPort target = null!;
 
     private string Saved => Path.Combine(folder.Path, "saved");
 
-    private SampleUsers Restored => new(target.Channel);
+    public async Task InitializeAsync() => source = await StartPortAsync();
 
-    public async Task InitializeAsync()
-    {
-        source = await StartPortAsync();
-        target = await StartPortAsync();
-    }
-
-    public async Task DisposeAsync()
-    {
-        await source.DisposeAsync();
-        await target.DisposeAsync();
-    }
+    public async Task DisposeAsync() => await source.DisposeAsync();
 
     public void Dispose() => folder.Dispose();
 
     [Fact]
-    public async Task A_restore_that_fails_at_its_first_key_leaves_the_store_closed_and_root_continues_it()
+    public async Task Only_a_copy_that_leaves_the_users_out_restores_an_open_store()
     {
-        var before = await SaveSampleAsync();
-        target.Role.Instead = (asked, operation) => Caller.Unwrap(operation).Inner is TransactionOperation { Then.Count: > 0 }
-            ? new ClientResponse(asked.RequestId, ClientResponseKind.NoSpace, default, "the disk is full")
-            : null;
+        await source.PutAsync("a", "secret");
+        await EnableAsync(source.Channel);
+        await SucceedAsync(source, "save", AsRoot);
 
-        var failed = await RunAsync(target, "restore");
+        await CommandLine.RunAsync("snapshot", "copy", Saved, $"{Saved}.whole");
+        var open = await CommandLine.RunAsync("snapshot", "copy", Saved, $"{Saved}.open", "--without-users");
+        var again = await CommandLine.RunAsync("snapshot", "copy", Saved, Saved, "--without-users");
 
-        Assert.Contains("Run it again as root, with --continue.", failed.Error, StringComparison.Ordinal);
-        Assert.Equal(NoUser, await RefusalOfAsync(Restored.PutAsync([], "a")));
-        target.Role.Instead = null;
-        Assert.Equal("Restored 1 keys and 0 leases of revision 2\n", (await SucceedAsync(target, "restore", "--continue", AsRoot)).Output);
-        Assert.Equal(["alice", "guest", "root"], (await Restored.Auth.UserListAsync(new(), await Restored.LogInAsync("root"))).Users);
-        Assert.Equal(InvalidToken, await RefusalOfAsync(Restored.PutAsync(before.Alice, "a")));
-        await Restored.PutAsync(await Restored.LogInAsync("alice"), "a");
-    }
-
-    [Fact]
-    public async Task Users_that_the_cluster_has_keep_their_passwords()
-    {
-        await SaveSampleAsync();
-        await Restored.Auth.UserAddAsync(new() { Name = "root", Password = "own" });
-
-        var restored = await SucceedAsync(target, "restore");
-
-        Assert.Contains("1 users already, which keep their passwords and roles: \"root\".", restored.Error, StringComparison.Ordinal);
-        await Restored.PutAsync(await Restored.LogInAsync("root", "own"), "z");
-        Assert.Equal(Denied, await RefusalOfAsync(Restored.PutAsync(await Restored.LogInAsync("alice"), "z")));
-    }
-
-    [Fact]
-    public async Task A_cluster_that_refuses_the_users_gets_the_keys_only_when_they_are_left_out()
-    {
-        await SaveSampleAsync();
-        var refusal = OperationResultCodec.Encode(new FailedResult(StoreError.Malformed, "Users are not supported."));
-        target.Role.Instead = (request, operation) =>
-            operation is AddRoleOperation or AddUserOperation ? new(request.RequestId, ClientResponseKind.Done, refusal, "") : null;
-
-        var refused = await RunAsync(target, "restore");
-
-        Assert.Matches("not supported.*No key was written.*--without-users", refused.Error);
-        Assert.Equal((1, 1), (refused.ExitCode, target.Role.Revision));
-        var open = await SucceedAsync(target, "restore", "--without-users");
-        Assert.Contains("3 users and 1 roles are not restored", open.Error, StringComparison.Ordinal);
-        Assert.Single((await target.Kv.RangeAsync(new() { Key = EtcdPort.Bytes("a") })).Kvs);
+        Assert.Contains("3 users and 1 roles are left out", open.Error, StringComparison.Ordinal);
+        Assert.Equal((0, 2), (open.ExitCode, again.ExitCode));
+        Assert.Equal(
+            [(true, 3, 1), (true, 3, 1), (false, 0, 1)],
+            from path in new[] { Saved, $"{Saved}.whole", $"{Saved}.open" }
+            let store = RestoredFile.Load(path).Store
+            select (store.Access.State.IsEnabled, store.Access.Users.Count, (int)store.KeyCount));
     }
 
     [Fact]
@@ -152,26 +111,20 @@ public sealed class SnapshotUsersTests : IAsyncLifetime, IDisposable
             await File.AppendAllBytesAsync(Saved, piece);
         }
 
-        await SucceedAsync(target, "restore", "--skip-hash-check");
+        await CommandLine.RunAsync("snapshot", "copy", Saved, $"{Saved}.hashed", "--skip-hash-check");
 
-        Assert.Equal([Grant(0, "\0", "a"), Grant(2, "b", "c")], (await Restored.Auth.RoleGetAsync(new() { Role = "odd" })).Perm);
-        var users = await EnableAsync(target.Channel);
-        var refusal = await RefusalOfAsync(users.Auth.AuthenticateAsync(new() { Name = "locked" }));
-        Assert.Contains("authentication failed", refusal, StringComparison.Ordinal);
-        await users.Auth.UserChangePasswordAsync(new() { Name = "locked", Password = Password }, users.Root);
-        await users.PutAsync(await users.LogInAsync("locked"), "b");
+        var access = RestoredFile.Load($"{Saved}.hashed").Store.Access;
+        Assert.Equal(
+            [Grant(0, "\0", "a"), Grant(2, "b", "c")],
+            access.Roles["odd"].Grants.Select(it => Grant((int)it.Access, Text(it.Range.From), Text(it.Range.RangeEnd))));
+        Assert.Equal(["odd"], access.Users["locked"].Roles);
+        Assert.False(BCrypt.Net.BCrypt.Verify("", Text(access.Users["locked"].PasswordHash)));
     }
+
+    private static string Text(ReadOnlyMemory<byte> bytes) => Encoding.UTF8.GetString(bytes.Span);
 
     private static Permission Grant(int type, string key, string end) =>
         new() { PermType = (Permission.Types.Type)type, Key = EtcdPort.Bytes(key), RangeEnd = EtcdPort.Bytes(end) };
-
-    private async Task<SampleUsers> SaveSampleAsync()
-    {
-        await source.PutAsync("a", "secret");
-        var users = await EnableAsync(source.Channel);
-        await SucceedAsync(source, "save", AsRoot);
-        return users;
-    }
 
     private async Task<CommandLine.Outcome> SucceedAsync(EtcdPort port, params string[] arguments)
     {

@@ -61,8 +61,6 @@ public sealed class AbsentNodeTests
     {
         const int writes = 30;
         await using var old = await StartedAsync();
-        await using var fresh = new ProcessCluster(NodeUnderTest.Path, new ClusterShape(1, 1, 1, 1));
-        fresh.StartMissing();
         using var client = old.Clients[0].Another(StoreClient.LongTimeout);
         await client.PutAsync("key", "first");
         await Task.WhenAll(old["learner2"].StopAsync(), old["acceptor3"].KillAsync());
@@ -74,10 +72,12 @@ public sealed class AbsentNodeTests
         var plan = string.Empty;
         await old.UntilAsync("a plan", async () =>
             (plan = (await CommandLine.RunAsync([.. at, "rescue", "plan"])).Output).Split("--lost").Length == 3);
-        await fresh.UntilReadyAsync();
         var begin = plan[plan.IndexOf("rescue begin", StringComparison.Ordinal)..].TrimEnd().Split(' ');
         var file = old["learner2"].DataFolder + ".snapshot";
-        await CommandLine.RunAsync([.. at, .. begin, "--file", file, "--to", fresh.Clients[0].Endpoint]);
+        await CommandLine.RunAsync([.. at, .. begin, "--file", file]);
+        await using var fresh = new ProcessCluster(NodeUnderTest.Path, new ClusterShape(1, 1, 1, 1), $"restoreFrom: {file}");
+        fresh.StartMissing();
+        await fresh.UntilReadyAsync();
 
         Assert.Equal(Value(writes - 1) + "\n", await GetAsync(fresh));
     }

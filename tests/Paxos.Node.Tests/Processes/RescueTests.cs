@@ -21,8 +21,7 @@ public sealed class RescueTests(ITestOutputHelper output) : IDisposable
     public async Task A_cluster_without_a_majority_continues_as_a_new_one_with_the_writes_that_only_an_acceptor_has()
     {
         await using var old = Place(new ClusterShape(Proposers: 1, Clients: 1));
-        await using var fresh = Place(new ClusterShape(Proposers: 1, Acceptors: 1, Learners: 1, Clients: 1));
-        await Task.WhenAll(old.UntilReadyAsync(), fresh.UntilReadyAsync());
+        await old.UntilReadyAsync();
         await RunAsync(old, 0, "OK", "put a 1");
         await old.UntilAsync("all acceptors are known", async () => (await PlanAsync(old)).Contains("no rescue is needed"));
         await old.UntilAsync("learner1 has the write", async () => Regex.IsMatch(await PlanAsync(old), @"learner1 +answers +\d+ +2"));
@@ -49,7 +48,9 @@ public sealed class RescueTests(ITestOutputHelper output) : IDisposable
         await RunAsync(old, 1, "--lost must name exactly", begin.Replace("acceptor2=", "acceptor1="));
         await RunAsync(old, 1, "learner2 is not one", begin.Replace("--from learner1", "--from learner2"));
         Assert.False(File.Exists(file));
-        await RunAsync(old, 0, "Restored 2 keys", $"{begin} --to {fresh.Clients[0].Endpoint}");
+        await RunAsync(old, 0, $"--restore-from {file}", begin);
+        await using var fresh = Place(new ClusterShape(Proposers: 1, Acceptors: 1, Learners: 1, Clients: 1), $"restoreFrom: {file}");
+        await fresh.UntilReadyAsync();
         await RunAsync(fresh, 0, "a\n1\nb\n2\n", "get a c");
         await RunAsync(old, 2, "no backup is overwritten", begin);
 
@@ -178,11 +179,11 @@ public sealed class RescueTests(ITestOutputHelper output) : IDisposable
         Array.ForEach(["acceptor1", "learner1", "client1"], name => old[name].Start());
         var plan = string.Empty;
         await old.UntilAsync("a plan", async () => (plan = await PlanAsync(old)).Split("--lost").Length == 3 && plan.Contains("--from"));
-        await using var fresh = Place(new ClusterShape(Proposers: 1, Acceptors: 1, Learners: 1, Clients: 1), Memory);
-        await fresh.UntilReadyAsync();
+        var file = old["learner1"].DataFolder + ".snapshot";
 
-        var begin = plan[plan.IndexOf("rescue begin", StringComparison.Ordinal)..].TrimEnd();
-        await RunAsync(old, 0, "Restored", $"{begin} --file {old["learner1"].DataFolder}.snapshot --to {fresh.Clients[0].Endpoint}");
+        await RunAsync(old, 0, "Saved", $"{plan[plan.IndexOf("rescue begin", StringComparison.Ordinal)..].TrimEnd()} --file {file}");
+        await using var fresh = Place(new(Proposers: 1, Acceptors: 1, Learners: 1, Clients: 1), Memory, $"restoreFrom: {file}");
+        await fresh.UntilReadyAsync();
 
         await LargeValues.CheckAsync(fresh.Clients[0], Late, round: 2);
         await LargeValues.WriteAsync(fresh.Clients[0], Late, round: 1);

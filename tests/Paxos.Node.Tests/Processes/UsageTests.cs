@@ -44,13 +44,8 @@ public sealed class UsageTests : IAsyncLifetime, IAsyncDisposable
         await AssertRunsAsync(0, @"(?s)3.2 KiB +0 B +app/big/\n.*other/\\x1b\[31m'\n2 .*total", "du", "--depth", "2");
         await AssertRunsAsync(0, "(?s)127.0.0.1.*app/big/", "top");
         await AssertRunsAsync(0, @"client2 Warning: .*The prefix .*app/", "logs", "--level", "warning");
-
-        var file = Path.Combine(cluster["learner1"].DataFolder, "..", "saved.db");
-        await AssertRunsAsync(0, "saved", "snapshot", "save", file);
-        await AssertRunsAsync(0, "Removed", "quota", "remove", "app/");
-        await AssertRunsAsync(0, "2", "del", "", "--prefix");
-        await AssertRunsAsync(0, "Restored 2 keys", "snapshot", "restore", file);
         await AssertRunsAsync(0, "app/ +3.2 KiB +4.0 KiB", "quota", "list");
+        await AssertRunsAsync(0, "Removed", "quota", "remove", "app/");
     }
 
     [Fact]

@@ -2,7 +2,7 @@ using System.Diagnostics;
 using System.Globalization;
 using Google.Protobuf;
 using Grpc.Core;
-using Paxos.Cli.Connections;
+using Paxos.Api.Network;
 using Paxos.Protocol.Store;
 using Wire = Paxos.Node.Protos.Etcd;
 

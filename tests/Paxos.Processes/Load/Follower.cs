@@ -1,5 +1,5 @@
 using Grpc.Core;
-using Paxos.Cli.Connections;
+using Paxos.Api.Network;
 using Paxos.Linearizability.Etcd;
 using Paxos.Protocol.Store;
 using Wire = Paxos.Node.Protos.Etcd;

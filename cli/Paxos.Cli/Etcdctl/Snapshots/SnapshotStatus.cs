@@ -24,7 +24,8 @@ internal static class SnapshotStatus
             var index = SavedSnapshot.Read(snapshot, checksHash: !parsed.GetValue(skipsHash), context, cancellationToken);
             if (!SnapshotTrailer.IsPresent(snapshot))
             {
-                context.WriteWarning("The file ends without a hash, so only its structure was checked. A restore needs --skip-hash-check.");
+                context.WriteWarning("The file ends without a hash, so only its structure was checked. To restore it, give "
+                    + "--skip-hash-check to 'etcdutl snapshot restore' or 'paxosctl snapshot copy'.");
             }
 
             if (index.HasUsers)
@@ -34,18 +35,9 @@ internal static class SnapshotStatus
                     + (index.RequiresLogin ? "enabled." : "disabled."));
             }
 
-            WarnOfOmissions(index, context);
+            index.DescribeOmissions().ToList().ForEach(context.WriteWarning);
             Print(index, printer);
         });
-    }
-
-    /// <summary>Warns about keys that a restore would skip or change.</summary>
-    public static void WarnOfOmissions(BackupIndex index, CommandContext context)
-    {
-        foreach (var omission in index.DescribeOmissions())
-        {
-            context.WriteWarning(omission);
-        }
     }
 
     private static void Print(BackupIndex index, EtcdctlPrinter printer)

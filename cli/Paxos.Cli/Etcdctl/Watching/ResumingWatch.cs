@@ -1,5 +1,6 @@
 using System.Diagnostics;
 using Grpc.Core;
+using Paxos.Api.Network;
 using Paxos.Cli.Commands;
 using Paxos.Cli.Connections;
 using Paxos.Cli.Failures;

@@ -1,7 +1,9 @@
+using Paxos.Backup.Etcd;
 using Paxos.Backup.Origins;
 using Paxos.Backup.Reading;
 using Paxos.Backup.Storage;
 using Paxos.Node.ClientApi.Requests;
+using Paxos.Node.Clustering.Rescuing;
 using Paxos.Node.Disk;
 using Paxos.Node.EventLoop;
 using Paxos.Node.Settings;
@@ -106,6 +108,7 @@ internal sealed partial class RestoreLoader(
             await Task.Delay(PollInterval, time, cancellationToken);
         }
 
+        SnapshotUpload.DeleteFile(options);
         if (Folder is { } folder)
         {
             var movedTo = (fatalError ?? await ReadAsync(learner => folder.Check(learner.Store), cancellationToken)) is { } mismatch
@@ -129,7 +132,7 @@ internal sealed partial class RestoreLoader(
         {
             var work = new WorkProgress(Report);
             var loaded = Folder?.Take(request, work) ?? start.Respond(
-                request, () => options.RestoreFrom!.Load(request, Environment.GetEnvironmentVariable, work, LogWarning, default));
+                request, () => LimitSource().Load(request, Environment.GetEnvironmentVariable, work, LogWarning, CancellationToken.None));
 
             // Finishes writing the large values that were moved to disk during the load.
             request.Spill?.Finish();
@@ -156,6 +159,12 @@ internal sealed partial class RestoreLoader(
             progress = null;
         }
     }
+
+    private OriginSource LimitSource() => options.RestoreFrom! with
+    {
+        Limits = new RestoreLimits(
+            Math.Max(options.MaxRequestBytes, NodeOptions.DefaultMaxRequestBytes), options.QuotaBytes, options.Memory.StoreBytes),
+    };
 
     private void Report(WorkProgress work)
     {

@@ -25,7 +25,8 @@ namespace Paxos.Node.Clustering.Rescuing;
 /// have accepted (their votes, which may never have been committed), and streams the result. The old cluster is not changed.
 /// </remarks>
 internal sealed class RescueService(
-    AdminRelay relay, RoleReader reader, INodeStatusSource status, NodeOptions options, TimeProvider timeProvider) : Rescue.RescueBase
+    AdminRelay relay, RoleReader reader, INodeStatusSource status, SnapshotUpload upload, NodeOptions options, TimeProvider timeProvider)
+    : Rescue.RescueBase
 {
     /// <summary>How long lost acceptors must stay unreachable before an export, so that a restart is not mistaken for a loss.</summary>
     private static readonly TimeSpan LossConfirmationTime = TimeSpan.FromSeconds(10);
@@ -54,6 +55,9 @@ internal sealed class RescueService(
 
         await ExportAloneAsync(request, responseStream, IsCallerUnverified(context), context.CancellationToken);
     }
+
+    public override Task<UploadResponse> Upload(IAsyncStreamReader<UploadRequest> requestStream, ServerCallContext context) =>
+        upload.ReceiveAsync(requestStream, context);
 
     /// <summary>Exports this learner's state, with all disks that do not respond now declared as lost.</summary>
     /// <returns>The revision of the snapshot.</returns>

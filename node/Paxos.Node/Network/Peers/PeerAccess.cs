@@ -30,6 +30,7 @@ internal sealed class PeerAccess(NodeOptions options, AuditLog audit) : IStartup
         ["/paxos.v1.Backups/BackUp"] = ReaderRoles,
         ["/paxos.v1.Rescue/Plan"] = AdminRoles,
         ["/paxos.v1.Rescue/Export"] = ReaderRoles,
+        ["/paxos.v1.Rescue/Upload"] = AdminRoles,
         ["/paxos.v1.RescueSource/Inspect"] = ReaderRoles,
         ["/paxos.v1.RescueSource/Save"] = AdminRoles,
         ["/paxos.v1.Reports/GetReport"] = NodeRoles,

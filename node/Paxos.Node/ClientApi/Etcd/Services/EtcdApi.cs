@@ -50,7 +50,6 @@ internal static class EtcdApi
         services.AddSingleton<AuthService>();
         services.AddSingleton<ElectionService>();
         services.AddSingleton<LockService>();
-        services.AddSingleton<RestoringService>();
         return services.AddUsers(options);
     }
 
@@ -70,7 +69,6 @@ internal static class EtcdApi
         endpoints.MapGrpcService<AuthService>().WithMetadata(clientPorts).Add(metering.Wrap);
         endpoints.MapGrpcService<ElectionService>().WithMetadata(clientPorts).Add(metering.Wrap);
         endpoints.MapGrpcService<LockService>().WithMetadata(clientPorts).Add(metering.Wrap);
-        endpoints.MapGrpcService<RestoringService>().WithMetadata(clientPorts).Add(metering.Wrap);
     }
 
     private static IServiceCollection AddUsers(this IServiceCollection services, NodeOptions options)

@@ -1,9 +1,9 @@
 using Grpc.Core;
 
-namespace Paxos.Cli.Connections;
+namespace Paxos.Api.Network;
 
 /// <summary>Helpers for the request stream of a gRPC call.</summary>
-internal static class RequestStreams
+public static class RequestStreams
 {
     /// <summary>
     /// Writes a request. When the call has ended, a write fails with whatever the transport threw, and only the response stream has the
@@ -23,5 +23,21 @@ internal static class RequestStreams
         {
             return false;
         }
+    }
+
+    /// <summary>Writes the requests until they end or the server has responded, and returns the response.</summary>
+    public static async Task<TResponse> SendAllAsync<TRequest, TResponse>(
+        this AsyncClientStreamingCall<TRequest, TResponse> call, IAsyncEnumerable<TRequest> requests)
+    {
+        await foreach (var request in requests)
+        {
+            if (call.ResponseAsync.IsCompleted || !await call.RequestStream.TryWriteAsync(request))
+            {
+                return await call;
+            }
+        }
+
+        await call.RequestStream.CompleteAsync();
+        return await call;
     }
 }

@@ -1,8 +1,7 @@
 using Google.Protobuf;
-using Paxos.Api.Backups;
 using Paxos.Node.Protos;
 
-namespace Paxos.Cli.Etcdctl.Snapshots;
+namespace Paxos.Api.Backups;
 
 /// <summary>Reads the snapshot format of nodes before version 0.3.0: length-prefixed protobuf entries, defined in snapshot.proto.</summary>
 internal static class LegacySnapshotReader
@@ -13,9 +12,10 @@ internal static class LegacySnapshotReader
     public static bool Recognizes(FileRegion file) => file.Slice(0, Math.Min(5, file.Length)).Read() is [_, 0x0A, _, 0x08, 1];
 
     /// <param name="reportProgress">Receives the number of bytes that were just read.</param>
-    public static BackupIndex Read(FileRegion file, Action<int> reportProgress)
+    public static BackupIndex Read(FileRegion file, Action<int> reportProgress, bool keepsHistory)
     {
-        var index = new BackupIndex(bytes => SnapshotEntry.Parser.ParseFrom(bytes).KeyValue) { Bytes = file.Length };
+        List<SavedChange>? changes = keepsHistory ? [] : null;
+        var index = new BackupIndex(bytes => SnapshotEntry.Parser.ParseFrom(bytes).KeyValue) { Bytes = file.Length, Changes = changes };
         for (var offset = 0L; offset < file.Length;)
         {
             using var lengthPrefix = new CodedInputStream(file.Slice(offset, Math.Min(LengthBytesMax, file.Length - offset)).Read());
@@ -33,8 +33,12 @@ internal static class LegacySnapshotReader
                     break;
                 case { KeyValue: { Key.IsEmpty: false } pair }:
                     index.Keys[pair.Key] = new SavedKey(region, pair.Lease);
+                    changes?.Add(new SavedChange(pair.Key, pair.ModRevision, region));
                     break;
                 case { End: { } end } when end.Keys == index.Keys.Count && end.Leases == index.Leases.Count:
+                    // The file has each key's newest version, in the order of the keys.
+                    changes?.Sort((one, other) => (one.Revision, one.Place?.Offset).CompareTo((other.Revision, other.Place?.Offset)));
+                    index.CompactRevision = index.Head.Revision;
                     return index;
                 default:
                     throw new InvalidDataException($"the entry at byte {offset} is inconsistent with the earlier entries");
