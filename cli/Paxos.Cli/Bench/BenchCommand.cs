@@ -27,7 +27,7 @@ internal static class BenchCommand
             Description = "Benchmarks these endpoints through etcd's API: put, get, txn and watch, each with 1, 64 and 256 workers.",
         };
         var command = new Command(
-            "bench", "Measures throughput and latency under load. The keys that it writes under bench/ are deleted afterwards.")
+            "bench", "Measures throughput and latency under load. It writes below a new prefix in bench/, and deletes only that.")
         {
             operation, workers, size, keys, duration, warmup, etcd,
         };

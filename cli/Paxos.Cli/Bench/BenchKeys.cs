@@ -1,18 +1,31 @@
+using System.Security.Cryptography;
 using Google.Protobuf;
 
 namespace Paxos.Cli.Bench;
 
-/// <summary>The keys <c>bench/0</c> to <c>bench/N-1</c>, created once so that workers allocate nothing.</summary>
-internal sealed class BenchKeys(int count)
+/// <summary>The keys <c>PREFIX0</c> to <c>PREFIX(N-1)</c>, created once so that workers allocate nothing.</summary>
+internal sealed class BenchKeys(int count, string prefix)
 {
-    /// <summary>Keys with this prefix belong to benchmarks, which delete them when they end.</summary>
-    public const string Prefix = "bench/";
+    /// <summary>Every run has its keys below this one, so that a permission or a quota can name them all.</summary>
+    public const string Folder = "bench/";
 
-    private readonly ByteString[] keys = [.. Enumerable.Range(0, count).Select(number => ByteString.CopyFromUtf8($"{Prefix}{number}"))];
+    private readonly ByteString[] keys = [.. Enumerable.Range(0, count).Select(number => ByteString.CopyFromUtf8($"{prefix}{number}"))];
+
+    public string Prefix => prefix;
 
     public int Count => keys.Length;
 
     public ByteString this[int index] => keys[index];
+
+    /// <summary>Keys below a prefix that nobody else has, so that a run may overwrite and delete all of them.</summary>
+    public static BenchKeys ForNewRun(int count) => new(count, Folder + DrawRunName());
+
+    /// <summary>The part of a prefix that makes it one run's own.</summary>
+    public static string DrawRunName() => $"{RandomNumberGenerator.GetHexString(16, lowercase: true)}/";
+
+    /// <summary>What to say when the keys cannot be deleted.</summary>
+    public string DescribeLeftovers(string reason) =>
+        $"The benchmark's keys could not be deleted: {reason} Delete them with: paxosctl del --prefix {prefix}";
 
     /// <summary>A random, and therefore incompressible, value.</summary>
     public static ByteString RandomValue(int length)

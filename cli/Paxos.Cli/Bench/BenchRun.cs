@@ -21,7 +21,7 @@ internal sealed class BenchRun(CommandContext context, BenchOptions options)
     {
         var endpoints = await FindAvailableEndpointsAsync(cancellationToken);
         using var channels = new BenchChannels(endpoints, options.Workers, context.Timeout);
-        var keys = new BenchKeys(options.Keys);
+        var keys = BenchKeys.ForNewRun(options.Keys);
         var value = BenchKeys.RandomValue(options.ValueBytes);
         var workers = Enumerable.Range(0, options.Workers)
             .Select(number => new BenchWorker(number, options, keys, value, channels, context.Timeout))
@@ -37,14 +37,14 @@ internal sealed class BenchRun(CommandContext context, BenchOptions options)
         }
         finally
         {
-            await DeleteKeysAsync();
+            await DeleteKeysAsync(keys);
         }
     }
 
     // A linearizable read shows that an endpoint reaches a leader, and so prevents a useless run.
     private async Task<IReadOnlyList<Endpoint>> FindAvailableEndpointsAsync(CancellationToken cancellationToken)
     {
-        var request = new RangeRequest { Key = ByteString.CopyFromUtf8(BenchKeys.Prefix) };
+        var request = new RangeRequest { Key = ByteString.CopyFromUtf8(BenchKeys.Folder) };
         var endpoints = await context.FindEndpointsAsync(cancellationToken);
         var checks = await Task.WhenAll(endpoints.Select(endpoint =>
             context.TryCallAsync(endpoint, (channel, call) => channel.Store.RangeAsync(request, call), cancellationToken)));
@@ -117,9 +117,9 @@ internal sealed class BenchRun(CommandContext context, BenchOptions options)
         }
     }
 
-    private async Task DeleteKeysAsync()
+    private async Task DeleteKeysAsync(BenchKeys keys)
     {
-        var prefix = ByteString.CopyFromUtf8(BenchKeys.Prefix);
+        var prefix = ByteString.CopyFromUtf8(keys.Prefix);
         var request = new DeleteRangeRequest { Key = prefix, RangeEnd = StoreKey.EndOfPrefix(prefix) };
         try
         {
@@ -130,7 +130,7 @@ internal sealed class BenchRun(CommandContext context, BenchOptions options)
         }
         catch (CommandFailure failure)
         {
-            context.WriteWarning($"The keys {BenchKeys.Prefix}… could not be deleted: {failure.Message}");
+            context.WriteWarning(keys.DescribeLeftovers(failure.Message));
         }
     }
 }

@@ -25,8 +25,10 @@ internal sealed class BenchWorker(
     {
         for (var index = workerIndex; index < keys.Count; index += options.Workers)
         {
+            // A write that was cancelled could still arrive, after the keys have been deleted.
+            cancellationToken.ThrowIfCancellationRequested();
             put.Key = keys[index];
-            await channels.ChannelFor(workerIndex, failures).RunAsync(PutAsync, Deadline(cancellationToken));
+            await channels.ChannelFor(workerIndex, failures).RunAsync(PutAsync, Deadline());
         }
     }
 
@@ -38,17 +40,16 @@ internal sealed class BenchWorker(
             || (options.Operation == BenchOperation.Mixed && random.Next(2) == 0))
         {
             put.Key = key;
-            await channel.RunAsync(PutAsync, Deadline(CancellationToken.None));
+            await channel.RunAsync(PutAsync, Deadline());
         }
         else
         {
             range.Key = key;
-            await channel.RunAsync((target, call) => target.Store.RangeAsync(range, call).ResponseAsync, Deadline(CancellationToken.None));
+            await channel.RunAsync((target, call) => target.Store.RangeAsync(range, call).ResponseAsync, Deadline());
         }
     }
 
     private Task<WriteResponse> PutAsync(EndpointChannel channel, CallOptions call) => channel.Store.PutAsync(put, call).ResponseAsync;
 
-    private CallOptions Deadline(CancellationToken cancellationToken) =>
-        new(deadline: DateTime.UtcNow + timeout, cancellationToken: cancellationToken);
+    private CallOptions Deadline() => new(deadline: DateTime.UtcNow + timeout);
 }

@@ -12,12 +12,12 @@ internal sealed class EtcdBench(CommandContext context, IReadOnlyList<Endpoint> 
     private static readonly int[] Workers = [1, 64, 256];
     private static readonly string[] Titles = ["WORKLOAD", "WORKERS", "OPERATIONS/S", "P50 MS", "P99 MS", "MAX MS", "FAILED"];
 
-    private readonly EtcdMeasurement measurement = new(endpoints, options.Keys, options.ValueBytes, context.Timeout);
-
     /// <summary>Measures every workload and prints a row for each.</summary>
     /// <exception cref="CommandFailure">The keys could not be written.</exception>
     public async Task RunAsync(CancellationToken cancellationToken)
     {
+        var keys = BenchKeys.ForNewRun(options.Keys);
+        var measurement = new EtcdMeasurement(endpoints, keys, options.ValueBytes, context.Timeout);
         var rows = new List<JsonObject>();
         try
         {
@@ -27,14 +27,21 @@ internal sealed class EtcdBench(CommandContext context, IReadOnlyList<Endpoint> 
                 foreach (var workers in Workers)
                 {
                     cancellationToken.ThrowIfCancellationRequested();
-                    rows.Add(await MeasureAsync(workload, workers, cancellationToken));
+                    rows.Add(await MeasureAsync(measurement, workload, workers, cancellationToken));
                     await context.Environment.Error.WriteLineAsync($"{workload.ToString().ToLowerInvariant()}, {workers} workers: done");
                 }
             }
         }
         finally
         {
-            await measurement.ClearAsync();
+            try
+            {
+                await measurement.ClearAsync();
+            }
+            catch (CommandFailure failure)
+            {
+                context.WriteWarning(keys.DescribeLeftovers(failure.Message));
+            }
         }
 
         context.Printer.Print(
@@ -42,7 +49,8 @@ internal sealed class EtcdBench(CommandContext context, IReadOnlyList<Endpoint> 
             output => Table.Write(output, Titles, rows.Select(row => row.Select(cell => cell.Value!.ToString()).ToArray())));
     }
 
-    private async Task<JsonObject> MeasureAsync(EtcdWorkload workload, int workers, CancellationToken cancellationToken)
+    private async Task<JsonObject> MeasureAsync(
+        EtcdMeasurement measurement, EtcdWorkload workload, int workers, CancellationToken cancellationToken)
     {
         var (counters, elapsed) = await measurement.RunAsync(workload, workers, options.Warmup, options.Duration, cancellationToken);
         return new JsonObject

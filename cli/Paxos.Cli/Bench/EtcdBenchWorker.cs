@@ -1,7 +1,6 @@
 using Google.Protobuf;
 using Grpc.Core;
 using Paxos.Api.Network;
-using Paxos.Cli.Connections;
 using Paxos.Node.Protos.Etcd;
 
 namespace Paxos.Cli.Bench;
@@ -13,8 +12,8 @@ internal sealed class EtcdBenchWorker(
 {
     private readonly Random random = new(workerIndex);
 
-    // Only this worker changes the key. It has the common prefix, so it is deleted at the end.
-    private readonly ByteString ownKey = ByteString.CopyFromUtf8($"{BenchKeys.Prefix}worker/{workerIndex}");
+    // Only this worker changes the key. It has the run's prefix, so it is deleted at the end.
+    private readonly ByteString ownKey = ByteString.CopyFromUtf8($"{keys.Prefix}worker/{workerIndex}");
 
     private AsyncDuplexStreamingCall<WatchRequest, WatchResponse>? watch;
     private long ownRevision;

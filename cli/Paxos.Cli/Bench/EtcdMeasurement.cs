@@ -7,14 +7,13 @@ using Paxos.Node.Protos.Etcd;
 namespace Paxos.Cli.Bench;
 
 /// <summary>Runs single workloads against any server with etcd's API.</summary>
-internal sealed class EtcdMeasurement(IReadOnlyList<Endpoint> endpoints, int keyCount, int valueBytes, TimeSpan timeout)
+internal sealed class EtcdMeasurement(IReadOnlyList<Endpoint> endpoints, BenchKeys keys, int valueBytes, TimeSpan timeout)
 {
     // A transaction is limited to 128 operations, and a request to 1.5 MiB. Larger batches would be a significant load themselves.
     private const int PutsPerFill = 100;
     private const int BytesPerFill = 1 << 20;
     private const int FillWorkers = 8;
 
-    private readonly BenchKeys keys = new(keyCount);
     private readonly ByteString value = BenchKeys.RandomValue(valueBytes);
 
     /// <summary>The number of connections that the workers share; null to derive it from the number of workers.</summary>
@@ -30,12 +29,12 @@ internal sealed class EtcdMeasurement(IReadOnlyList<Endpoint> endpoints, int key
             FillAsync(requests.Where((_, index) => index % FillWorkers == filler), cancellationToken)));
     }
 
-    /// <summary>Deletes the keys of all runs.</summary>
+    /// <summary>Deletes the keys of all workloads.</summary>
     /// <exception cref="CommandFailure">The keys could not be deleted.</exception>
     public async Task ClearAsync()
     {
         using var connection = new StoreConnection(endpoints, timeout);
-        var deleteAll = new DeleteRangeRequest { Key = ByteString.CopyFromUtf8(BenchKeys.Prefix) };
+        var deleteAll = new DeleteRangeRequest { Key = ByteString.CopyFromUtf8(keys.Prefix) };
         deleteAll.RangeEnd = Commands.StoreKey.EndOfPrefix(deleteAll.Key);
         await connection.CallAsync(
             Effect.Changes, (channel, call) => channel.Etcd.Keys.DeleteRangeAsync(deleteAll, call), CancellationToken.None);
@@ -66,7 +65,10 @@ internal sealed class EtcdMeasurement(IReadOnlyList<Endpoint> endpoints, int key
             {
                 RequestPut = new PutRequest { Key = keys[number], Value = value },
             }));
-            await connection.CallAsync(Effect.Changes, (channel, call) => channel.Etcd.Keys.TxnAsync(request, call), cancellationToken);
+
+            // A write that was cancelled could still arrive, after the keys have been deleted.
+            cancellationToken.ThrowIfCancellationRequested();
+            await connection.CallAsync(Effect.Changes, (channel, it) => channel.Etcd.Keys.TxnAsync(request, it), CancellationToken.None);
         }
     }
 }

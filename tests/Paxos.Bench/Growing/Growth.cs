@@ -37,7 +37,8 @@ internal sealed class Growth(IReadOnlyList<Curve> curves, int rounds, int second
     {
         var setup = curve.SetUp(step);
         await using var system = await PaxosCluster.StartApartAsync(setup.Shape, "quotaMebibytes: 0");
-        var load = new EtcdMeasurement(system.Endpoints, setup.Keys, setup.ValueBytes, Load.Timeout) { Connections = setup.Connections };
+        var keys = new BenchKeys(setup.Keys, BenchKeys.Folder);
+        var load = new EtcdMeasurement(system.Endpoints, keys, setup.ValueBytes, Load.Timeout) { Connections = setup.Connections };
         await load.FillAsync(cancellationToken);
         await using var watchers = await Watchers.StartAsync(system.Endpoints, setup.Watchers);
         var points = new List<Point>();

@@ -33,7 +33,7 @@ internal sealed class Watchers : IAsyncDisposable
         IReadOnlyList<Endpoint> endpoints, int count, Func<int, WatchCreateRequest>? requestOf = null)
     {
         var watchers = new Watchers(count);
-        var keys = new BenchKeys(count);
+        var keys = new BenchKeys(count, BenchKeys.Folder);
         requestOf ??= number => new WatchCreateRequest { Key = keys[number] };
         for (var number = 0; number < Math.Min(StreamsMax, count); number++)
         {

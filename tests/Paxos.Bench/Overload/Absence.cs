@@ -47,7 +47,7 @@ internal sealed class Absence(OverloadOptions options, TextWriter progress)
         await absent.KillAsync();
         using var memory = new MemoryWatch(cluster.Members);
         using Connection first = new(cluster.Endpoints[0].Uri), second = new(cluster.Endpoints[1].Uri);
-        var keys = new BenchKeys(Keys);
+        var keys = new BenchKeys(Keys, BenchKeys.Folder);
         var value = BenchKeys.RandomValue(ValueBytes);
 
         // The absent member may have led, and the election is no part of this.

@@ -30,7 +30,7 @@ internal sealed class Flood(OverloadOptions options, int seconds)
         await leases.GrantAsync();
         var renewing = leases.RenewAsync(over.Token);
 
-        var keys = new BenchKeys(Load.Keys);
+        var keys = new BenchKeys(Load.Keys, BenchKeys.Folder);
         var value = BenchKeys.RandomValue(ValueBytes);
         var writers = new Writers([first, second, third]);
         var writing = writers.RunAsync(

@@ -27,7 +27,7 @@ internal static class BuiltInClient
     /// <returns>Puts a second.</returns>
     public static async Task<double> PutAsync(ISystem system, int puts, int keys)
     {
-        var names = new BenchKeys(keys);
+        var names = new BenchKeys(keys, BenchKeys.Folder);
         var value = ByteString.CopyFrom(new byte[Load.ValueBytes]);
         using var channels = new BenchChannels(system.Endpoints, Load.Writers, Load.Timeout);
         var next = 0;

@@ -71,7 +71,8 @@ internal sealed class Paired(BenchArguments arguments, TextWriter progress)
             {
                 var all = system.Endpoints;
                 var first = turn % system.Endpoints.Count;
-                var load = new EtcdMeasurement([.. all.Skip(first), .. all.Take(first)], Load.Keys, arguments.ValueBytes, Load.Timeout);
+                var keys = new BenchKeys(Load.Keys, BenchKeys.Folder);
+                var load = new EtcdMeasurement([.. all.Skip(first), .. all.Take(first)], keys, arguments.ValueBytes, Load.Timeout);
                 var (counters, elapsed) = await load.RunAsync(run.Workload, run.Workers, Warmup, Turn, CancellationToken.None);
                 rates[index] += counters.Latencies.Count / elapsed.TotalSeconds / Turns;
                 results[index].Failed += counters.Failed;

@@ -63,7 +63,7 @@ internal sealed class SecurityCosts(int rounds, int seconds, TextWriter progress
     {
         var auth = new Auth.AuthClient(system.Cluster.Clients[0].Channel);
         var deadline = DateTime.UtcNow + Load.Timeout;
-        var prefix = ByteString.CopyFromUtf8(BenchKeys.Prefix);
+        var prefix = ByteString.CopyFromUtf8(BenchKeys.Folder);
         var permission = new Permission { PermType = Permission.Types.Type.Write, Key = prefix, RangeEnd = StoreKey.EndOfPrefix(prefix) };
         await auth.RoleAddAsync(new() { Name = User }, deadline: deadline);
         await auth.RoleGrantPermissionAsync(new() { Name = User, Perm = permission }, deadline: deadline);

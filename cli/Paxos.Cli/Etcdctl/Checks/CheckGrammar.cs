@@ -1,5 +1,6 @@
 using System.CommandLine;
 using Google.Protobuf;
+using Paxos.Cli.Bench;
 using Paxos.Cli.CommandLine;
 using Paxos.Cli.Commands;
 using Paxos.Cli.Connections;
@@ -31,7 +32,7 @@ internal sealed class CheckGrammar
         load.CompletionSources.Add("s", "m", "l", "xl");
         prefix = new("--prefix")
         {
-            Description = "The key prefix for the test data. It must be unused, and is deleted afterwards.",
+            Description = "The key prefix for the test data. It must be unused. The check deletes only its own keys.",
             HelpName = "PREFIX",
             DefaultValueFactory = _ => $"/etcdctl-check-{name}/",
         };
@@ -50,7 +51,7 @@ internal sealed class CheckGrammar
         var other => throw EtcdctlFailure.BadFeature($"unknown load option {other}; it must be s, m, l or xl"),
     };
 
-    /// <summary>Runs a measurement under the prefix, and deletes its keys however it ends.</summary>
+    /// <summary>Runs a measurement below a prefix that is its own, and deletes its keys however it ends.</summary>
     /// <exception cref="CommandFailure">The prefix has keys, or the cluster is unavailable.</exception>
     public async Task<TResult> MeasureAsync<TResult>(
         ParseResult parsed,
@@ -59,20 +60,22 @@ internal sealed class CheckGrammar
         Func<ByteString, IReadOnlyList<Endpoint>, Task<TResult>> measure,
         CancellationToken cancellationToken)
     {
-        var key = ByteText.Encode(parsed.GetRequiredValue(prefix));
-        if (key.IsEmpty)
+        var named = ByteText.Encode(parsed.GetRequiredValue(prefix));
+        if (named.IsEmpty)
         {
-            throw EtcdctlFailure.BadArguments("--prefix must not be empty, because all keys under it are deleted. Leave the option out.");
+            throw EtcdctlFailure.BadArguments("--prefix must not be empty. Leave the option out.");
         }
 
-        var request = new RangeRequest { Key = key, RangeEnd = StoreKey.EndOfPrefix(key), Limit = 1, KeysOnly = true };
+        var request = new RangeRequest { Key = named, RangeEnd = StoreKey.EndOfPrefix(named), Limit = 1, KeysOnly = true };
         var existing = await context.CallAsync(
             Effect.None, (channel, options) => channel.Etcd.Keys.RangeAsync(request, options), cancellationToken);
         if (existing.Kvs.Count > 0)
         {
-            throw EtcdctlFailure.InvalidInput($"prefix {GoText.Quote(key.Span)} has keys. {DeletionAdvice(key)} first");
+            throw EtcdctlFailure.InvalidInput($"prefix {GoText.Quote(named.Span)} has keys. Give an unused one with --prefix");
         }
 
+        // A prefix that is unused now may get an application's keys during the check.
+        var key = ByteText.Encode(parsed.GetRequiredValue(prefix) + BenchKeys.DrawRunName());
         var endpoints = await context.FindEndpointsAsync(cancellationToken);
         using var cleanupContext = context.Fork(context.Timeout > CleanupTimeout ? context.Timeout : CleanupTimeout);
         TResult result;
@@ -105,8 +108,6 @@ internal sealed class CheckGrammar
         return result;
     }
 
-    private static string DeletionAdvice(ByteString key) => $"Delete with 'paxosctl del --prefix {GoText.Quote(key.Span)}'";
-
     private static async Task<long> DeleteAsync(CommandContext context, ByteString key)
     {
         var request = new DeleteRangeRequest { Key = key, RangeEnd = StoreKey.EndOfPrefix(key) };
@@ -118,7 +119,8 @@ internal sealed class CheckGrammar
         }
         catch (CommandFailure failure)
         {
-            throw CommandFailure.Rejected($"Cleanup failed during key deletion: {failure.Message} {DeletionAdvice(key)}.");
+            throw CommandFailure.Rejected(
+                $"Cleanup failed during key deletion: {failure.Message} Delete with 'paxosctl del --prefix {GoText.Quote(key.Span)}'.");
         }
     }
 }
