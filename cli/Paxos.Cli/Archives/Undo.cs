@@ -6,20 +6,14 @@ using Paxos.Node.Protos.Etcd;
 
 namespace Paxos.Cli.Archives;
 
-/// <summary>How many keys an undo creates, overwrites and deletes, and how many it skips because their leases have expired.</summary>
-internal sealed record UndoPlan(long Recreated, long Change, long Deleted, long Expired)
-{
-    public long Writes => Recreated + Change + Deleted;
-}
-
 /// <summary>Reverts keys to an earlier state with ordinary writes. All writes are planned and checked before the first is made.</summary>
 /// <remarks>
 /// <c>paxosctl undo</c> runs three stages. <c>PlanAsync</c> compares two states, and buffers one step (a conditional put or delete) for
-/// each key that differs. <c>FindBlockerAsync</c> checks the steps against quotas, permissions and request limits. <c>WriteAsync</c>
-/// applies them in several transactions, so an undo is not atomic.
+/// each key that differs and is in the scope. <c>FindBlockerAsync</c> checks the steps against quotas, permissions and request limits.
+/// <c>WriteAsync</c> applies them in several transactions, so an undo is not atomic.
 /// </remarks>
 /// <param name="dropsLeases">Whether a key whose lease has expired is written without one.</param>
-internal sealed class Undo(CommandContext context, bool dropsLeases) : IDisposable
+internal sealed class Undo(CommandContext context, IUndoScope scope, bool dropsLeases) : IDisposable
 {
     private readonly UndoCalls calls = new(context, dropsLeases);
     private readonly UndoSpool shrinkingSteps = new();
@@ -27,7 +21,7 @@ internal sealed class Undo(CommandContext context, bool dropsLeases) : IDisposab
     private UndoCapacity capacity = new(new());
     private (UndoStep? Step, int Bytes) largest;
 
-    public UndoPlan Plan { get; private set; } = new(0, 0, 0, 0);
+    public UndoPlan Plan { get; } = new();
 
     // Each step reverts one key. Steps that free space run first, to make space for the others.
     private IEnumerable<UndoStep[]> Batches => shrinkingSteps.ReadBatches().Concat(growingSteps.ReadBatches());
@@ -46,22 +40,8 @@ internal sealed class Undo(CommandContext context, bool dropsLeases) : IDisposab
         await foreach (var (key, states) in JoinAsync([baseline, target, current ?? AsyncEnumerable.Empty<KeyValue>()], cancellationToken))
         {
             progress.Update();
-            var baselinePair = states[0];
-            var targetPair = states[1];
-            var currentPair = states[2];
-            var step = new UndoStep(key, baselinePair?.ModRevision ?? 0, targetPair?.Value, targetPair?.Lease ?? 0);
-
-            // IsDone means that the key already has the target value and lease.
-            var isExpired = !step.IsDone(baselinePair) && !await calls.IsAliveAsync(step.Lease, cancellationToken);
-            step = isExpired ? step with { Lease = 0 } : step;
-            if (isExpired && !dropsLeases)
-            {
-                Plan = Plan with { Expired = Plan.Expired + 1 };
-            }
-            else if (!step.IsDone(baselinePair))
-            {
-                Add(step, baselinePair?.Value.Length, willApply: current is null || currentPair?.ModRevision == baselinePair?.ModRevision);
-            }
+            var willApply = current is null || states[2]?.ModRevision == states[0]?.ModRevision;
+            await PlanKeyAsync(key, present: states[0], earlier: states[1], willApply, cancellationToken);
         }
     }
 
@@ -126,7 +106,6 @@ internal sealed class Undo(CommandContext context, bool dropsLeases) : IDisposab
     private static async IAsyncEnumerable<(ByteString Key, KeyValue?[] States)> JoinAsync(
         IAsyncEnumerable<KeyValue>[] states, [EnumeratorCancellation] CancellationToken cancellationToken)
     {
-        var keyComparer = Comparer<ByteString?>.Create((one, other) => one!.Span.SequenceCompareTo(other!.Span));
         var cursors = Array.ConvertAll(states, state => state.GetAsyncEnumerator(cancellationToken));
         var heads = new KeyValue?[states.Length];
         ByteString? key = null;
@@ -137,7 +116,7 @@ internal sealed class Undo(CommandContext context, bool dropsLeases) : IDisposab
                 heads[index] = await cursor.MoveNextAsync() ? cursor.Current : null;
             }
 
-            key = heads.Select(head => head?.Key).Min(keyComparer);
+            key = heads.Select(head => head?.Key).Min(KeySelection.Order);
             if (key is null)
             {
                 yield break;
@@ -150,14 +129,41 @@ internal sealed class Undo(CommandContext context, bool dropsLeases) : IDisposab
     /// <param name="willApply">
     /// False if the key has changed since the baseline, as after an interrupted run, so the step will be skipped.
     /// </param>
+    private async Task PlanKeyAsync(
+        ByteString key, KeyValue? present, KeyValue? earlier, bool willApply, CancellationToken cancellationToken)
+    {
+        var step = new UndoStep(key, present?.ModRevision ?? 0, earlier?.Value, earlier?.Lease ?? 0);
+        if (step.IsDone(present) || scope.Decide(key, present, earlier) is not { } action)
+        {
+            return;
+        }
+
+        var isExpired = !await calls.IsAliveAsync(step.Lease, cancellationToken);
+        step = isExpired ? step with { Lease = 0 } : step;
+        if (dropsLeases && step.IsDone(present))
+        {
+            return;
+        }
+
+        // A key that exists has a live lease or none, because an expiry deletes it.
+        var lease = present?.Lease ?? 0;
+        if (action is UndoAction.KeepNew or UndoAction.KeepChanged)
+        {
+            Plan.Add(action, key, lease);
+        }
+        else if (isExpired && !dropsLeases)
+        {
+            Plan.Add(UndoAction.SkipExpired, key, lease);
+        }
+        else
+        {
+            Plan.Add(action, key, lease == 0 ? step.Lease : lease);
+            Add(step, present?.Value.Length, willApply);
+        }
+    }
+
     private void Add(UndoStep step, int? baselineBytes, bool willApply)
     {
-        Plan = (step.Value, baselineBytes) switch
-        {
-            (null, _) => Plan with { Deleted = Plan.Deleted + 1 },
-            (_, null) => Plan with { Recreated = Plan.Recreated + 1 },
-            _ => Plan with { Change = Plan.Change + 1 },
-        };
         (step.Value is null || step.Value.Length <= baselineBytes ? shrinkingSteps : growingSteps).Add(step);
         var bytes = step.ToOperation().CalculateSize();
         largest = bytes > largest.Bytes ? (step, bytes) : largest;

@@ -3,7 +3,6 @@ using Paxos.Api.Backups;
 using Paxos.Cli.Commands;
 using Paxos.Cli.Connections;
 using Paxos.Cli.Inspecting;
-using Paxos.Cli.Output;
 using Paxos.Node.Protos;
 using Paxos.Node.Protos.Etcd;
 
@@ -20,8 +19,6 @@ namespace Paxos.Cli.Archives;
 /// <param name="dropsLeases">Whether a key whose lease has expired is written without one.</param>
 internal sealed class UndoCalls(CommandContext context, bool dropsLeases)
 {
-    private const int ShownKeyBytes = 200;
-
     /// <summary>How long to wait for compaction to free space. After that the next write is sent anyway, and reports any error.</summary>
     private static readonly TimeSpan CompactionWaitMax = TimeSpan.FromMinutes(1);
 
@@ -158,8 +155,7 @@ internal sealed class UndoCalls(CommandContext context, bool dropsLeases)
             _ when ErrorContains("too many operations") => "Raise max-txn-ops.",
             _ => $"The transaction that restores this value of {step.Value?.Length ?? 0} bytes is too large. Raise max-request-bytes.",
         };
-        var key = PrintableText.FromBytes(step.Key.Span[..Math.Min(ShownKeyBytes, step.Key.Length)]);
-        return $"The cluster would refuse to write {key} ({refusal.Detail.TrimEnd('.')}). {advice}";
+        return $"The cluster would refuse to write {UndoPlan.Show(step.Key)} ({refusal.Detail.TrimEnd('.')}). {advice}";
 
         bool ErrorContains(string words) => refusal.Detail.Contains(words, StringComparison.Ordinal);
     }
@@ -179,7 +175,7 @@ internal sealed class UndoCalls(CommandContext context, bool dropsLeases)
     private void Skip(UndoStep step, string reason)
     {
         Skipped++;
-        context.WriteWarning($"{PrintableText.FromBytes(step.Key.Span)} {reason} since the plan was made, so undo skips this key.");
+        context.WriteWarning($"{UndoPlan.Show(step.Key)} {reason} since the plan was made, so undo skips this key.");
     }
 
     // Each step compares the key's mod revision first, so a retry at another endpoint is harmless.

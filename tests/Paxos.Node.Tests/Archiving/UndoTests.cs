@@ -103,14 +103,14 @@ public sealed class UndoTests : IAsyncLifetime
 
     private async Task AssertFinishesAsync(params string[] options)
     {
-        await cluster.ControlAsync(["undo", "q/", "--prefix", $"--to-revision={revision}", "--yes", .. options]);
+        await cluster.ControlAsync(["undo", "q/", "--prefix", $"--to-revision={revision}", "--delete-new-keys", "--yes", .. options]);
         Assert.Equal(earlier, await ReadAsync());
     }
 
     private async Task AssertRefusedAsync(string words, params string[] user)
     {
         var before = await ReadAsync(user);
-        string[] undo = ["undo", "q/", "--prefix", $"--to-revision={revision}", .. user];
+        string[] undo = ["undo", "q/", "--prefix", $"--to-revision={revision}", "--delete-new-keys", .. user];
 
         var plan = await cluster.ControlAsync(undo);
         var refusal = await CommandLine.RunAsync(["--endpoints", cluster.Clients[0].Endpoint, .. undo, "--yes"]);
