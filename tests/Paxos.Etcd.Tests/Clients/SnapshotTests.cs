@@ -22,15 +22,13 @@ public sealed class SnapshotTests : IDisposable
     public async Task What_was_saved_comes_back_with_its_leases()
     {
         await using var first = await PaxosServer.StartAsync();
-        await using var second = await PaxosServer.StartAsync();
         var lease = (await SucceedAsync(first, "lease", "grant", "600")).Split(' ')[1];
         await SucceedAsync(first, "put", "leased", "value", "--lease", lease);
         await SucceedAsync(first, "put", "plain", "value");
         await SucceedAsync(first, "snapshot", "save", Saved);
 
-        var restored = await SucceedAsync(second, "snapshot", "restore", Saved);
+        await using var second = await PaxosServer.StartAsync(settings: $"restoreFrom: {Saved}");
 
-        Assert.Equal("Restored 2 keys and 1 leases of revision 3\n", restored);
         Assert.Equal("leased\nvalue\nplain\nvalue\n", await SucceedAsync(second, "get", "", "--prefix"));
         var timeToLive = await SucceedAsync(second, "lease", "timetolive", lease, "--keys");
         Assert.EndsWith("attached keys([leased])\n", timeToLive, StringComparison.Ordinal);
@@ -40,18 +38,14 @@ public sealed class SnapshotTests : IDisposable
     public async Task A_store_moves_in_from_etcd_and_out_again()
     {
         await using var source = await EtcdServer.StartAsync();
-        await using var server = await PaxosServer.StartAsync();
         var lease = await FillAsync(source);
         await SucceedAsync(source, "snapshot", "save", Saved);
         var before = await CompareStatusAsync();
 
-        var movedIn = await RunAsync(server, "snapshot", "restore", Saved, "--bump-revision", "1000", "--mark-compacted");
+        await using var server = await PaxosServer.StartAsync(settings: [$"restoreFrom: {Saved}", "bumpRevision: 1000"]);
 
-        Assert.Equal($"Restored {before["totalKey"]} keys and 1 leases of revision {before["revision"]}\n", movedIn.Output);
-        Assert.Contains("Restored 1 users and 0 roles.", movedIn.Error, StringComparison.Ordinal);
-        Assert.Equal(
-            (await ReadAllAsync(source)).Kvs.Select(pair => (pair.Key, pair.Value, pair.Lease)),
-            (await ReadAllAsync(server)).Kvs.Select(pair => (pair.Key, pair.Value, pair.Lease)));
+        Assert.Equal("reader\n", await SucceedAsync(server, "user", "list"));
+        Assert.Equal((await ReadAllAsync(source)).Kvs, (await ReadAllAsync(server)).Kvs);
 
         await SucceedAsync(server, "put", "key0", "a second version");
         await SucceedAsync(server, "put", "last", "deleted next");
@@ -113,14 +107,13 @@ public sealed class SnapshotTests : IDisposable
     {
         string[] asRoot = ["--user=root:secret", "--dial-timeout=60s"];
         await using var source = await EtcdServer.StartForUsersAsync(isNode: false);
-        await using var first = await EtcdServer.StartForUsersAsync(isNode: true);
         await EtcdctlAtAsync(
             source, "put app/a 1", "user add root:secret", "user add alice:wonder", "user add bot --no-password", "role add app",
             "role grant-permission app read app/ --prefix", "user grant-role alice app", "auth enable");
         await EtcdctlAsync(["--endpoints", source.Endpoint, .. asRoot, "snapshot", "save", Saved]);
         var token = await CheckUsersAsync(source, oldToken: "none");
 
-        await SucceedAsync(first, "snapshot", "restore", Saved, "--timeout=60s");
+        await using var first = await PaxosServer.StartAsync(settings: $"restoreFrom: {Saved}");
         token = await CheckUsersAsync(first, token);
 
         await using var second = await EtcdServer.StartForUsersAsync(isNode: true, await RestoreFolderAsync(first.Endpoint, asRoot));
@@ -139,9 +132,9 @@ public sealed class SnapshotTests : IDisposable
         await using var server = await PaxosServer.StartAsync();
         await using var fresh = await MoveOutAsync(server);
         await SucceedAsync(source, "snapshot", "save", Saved);
-        await SucceedAsync(server, "snapshot", "restore", Saved, "--bump-revision", "1000000000", "--mark-compacted");
+        await using var restored = await PaxosServer.StartAsync(settings: [$"restoreFrom: {Saved}", "bumpRevision: 1000000000"]);
 
-        await using var bumped = await MoveOutAsync(server);
+        await using var bumped = await MoveOutAsync(restored);
 
         Assert.Equal(1_000_000_001, (long)(await CompareStatusAsync())["revision"]!);
     }
@@ -172,7 +165,7 @@ public sealed class SnapshotTests : IDisposable
     }
 
     /// <returns>A token of root.</returns>
-    private static async Task<string> CheckUsersAsync(EtcdServer server, string oldToken)
+    private static async Task<string> CheckUsersAsync(IServer server, string oldToken)
     {
         using var connection = new EtcdConnection(server.Endpoint);
         var read = new RangeRequest { Key = ByteString.CopyFromUtf8("app/a") };
