@@ -92,7 +92,7 @@ public sealed class HealthEvaluatorTests
     [InlineData("acceptor3", "Removed", "serves, none may fail: 2 of 3 acceptors, 2 needed; start acceptor3 with an empty data folder")]
     [InlineData("acceptor3", "Starting", "serves, none may fail: 2 of 3 acceptors, 2 needed; wait for acceptor3")]
     [InlineData("acceptor1 acceptor2", "Forming", "does not serve: the cluster is being formed by all of its acceptors")]
-    [InlineData("learner1", "Diverged", "serves, and 1 may fail; empty the data folder of the wrong learner, learner1")]
+    [InlineData("learner1", "Diverged", "serves, and 1 may fail; move aside the data folder of the wrong learner, learner1")]
     [InlineData("client1", "Stopping", "serves, none may fail: 1 of 2 client nodes; start client1")]
     [InlineData(
         "learner1",
