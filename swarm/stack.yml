@@ -22,7 +22,6 @@ services:
       PAXOS_QUOTA_COMPACTION: "true"
       PAXOS_AUTO_COMPACTION_MODE: periodic
       PAXOS_AUTO_COMPACTION_RETENTION: "1h"
-      PAXOS_TRIM_COPIES: "2"
       PAXOS_GOSSIP_PROBE_INTERVAL_MILLISECONDS: "500"
       PAXOS_GOSSIP_ACK_TIMEOUT_MILLISECONDS: "200"
       PAXOS_GOSSIP_INDIRECT_PROBES: "2"
@@ -68,6 +67,7 @@ services:
         paxos.dev/role: proposer
         paxos.dev/node: proposer1
         paxos.dev/version: "0.9.0"
+        paxos.dev/defaults: "0.9"
       resources:
         limits:
           memory: "512M"
@@ -107,7 +107,6 @@ services:
       PAXOS_QUOTA_COMPACTION: "true"
       PAXOS_AUTO_COMPACTION_MODE: periodic
       PAXOS_AUTO_COMPACTION_RETENTION: "1h"
-      PAXOS_TRIM_COPIES: "2"
       PAXOS_GOSSIP_PROBE_INTERVAL_MILLISECONDS: "500"
       PAXOS_GOSSIP_ACK_TIMEOUT_MILLISECONDS: "200"
       PAXOS_GOSSIP_INDIRECT_PROBES: "2"
@@ -153,6 +152,7 @@ services:
         paxos.dev/role: proposer
         paxos.dev/node: proposer2
         paxos.dev/version: "0.9.0"
+        paxos.dev/defaults: "0.9"
       resources:
         limits:
           memory: "512M"
@@ -192,7 +192,6 @@ services:
       PAXOS_QUOTA_COMPACTION: "true"
       PAXOS_AUTO_COMPACTION_MODE: periodic
       PAXOS_AUTO_COMPACTION_RETENTION: "1h"
-      PAXOS_TRIM_COPIES: "2"
       PAXOS_GOSSIP_PROBE_INTERVAL_MILLISECONDS: "500"
       PAXOS_GOSSIP_ACK_TIMEOUT_MILLISECONDS: "200"
       PAXOS_GOSSIP_INDIRECT_PROBES: "2"
@@ -238,6 +237,7 @@ services:
         paxos.dev/role: proposer
         paxos.dev/node: proposer3
         paxos.dev/version: "0.9.0"
+        paxos.dev/defaults: "0.9"
       resources:
         limits:
           memory: "512M"
@@ -278,7 +278,6 @@ services:
       PAXOS_QUOTA_COMPACTION: "true"
       PAXOS_AUTO_COMPACTION_MODE: periodic
       PAXOS_AUTO_COMPACTION_RETENTION: "1h"
-      PAXOS_TRIM_COPIES: "2"
       PAXOS_GOSSIP_PROBE_INTERVAL_MILLISECONDS: "500"
       PAXOS_GOSSIP_ACK_TIMEOUT_MILLISECONDS: "200"
       PAXOS_GOSSIP_INDIRECT_PROBES: "2"
@@ -328,6 +327,7 @@ services:
         paxos.dev/role: acceptor
         paxos.dev/node: acceptor1
         paxos.dev/version: "0.9.0"
+        paxos.dev/defaults: "0.9"
       placement:
         constraints:
         - "node.labels.paxos.acceptor1 == true"
@@ -371,7 +371,6 @@ services:
       PAXOS_QUOTA_COMPACTION: "true"
       PAXOS_AUTO_COMPACTION_MODE: periodic
       PAXOS_AUTO_COMPACTION_RETENTION: "1h"
-      PAXOS_TRIM_COPIES: "2"
       PAXOS_GOSSIP_PROBE_INTERVAL_MILLISECONDS: "500"
       PAXOS_GOSSIP_ACK_TIMEOUT_MILLISECONDS: "200"
       PAXOS_GOSSIP_INDIRECT_PROBES: "2"
@@ -421,6 +420,7 @@ services:
         paxos.dev/role: acceptor
         paxos.dev/node: acceptor2
         paxos.dev/version: "0.9.0"
+        paxos.dev/defaults: "0.9"
       placement:
         constraints:
         - "node.labels.paxos.acceptor2 == true"
@@ -464,7 +464,6 @@ services:
       PAXOS_QUOTA_COMPACTION: "true"
       PAXOS_AUTO_COMPACTION_MODE: periodic
       PAXOS_AUTO_COMPACTION_RETENTION: "1h"
-      PAXOS_TRIM_COPIES: "2"
       PAXOS_GOSSIP_PROBE_INTERVAL_MILLISECONDS: "500"
       PAXOS_GOSSIP_ACK_TIMEOUT_MILLISECONDS: "200"
       PAXOS_GOSSIP_INDIRECT_PROBES: "2"
@@ -514,6 +513,7 @@ services:
         paxos.dev/role: acceptor
         paxos.dev/node: acceptor3
         paxos.dev/version: "0.9.0"
+        paxos.dev/defaults: "0.9"
       placement:
         constraints:
         - "node.labels.paxos.acceptor3 == true"
@@ -557,7 +557,6 @@ services:
       PAXOS_QUOTA_COMPACTION: "true"
       PAXOS_AUTO_COMPACTION_MODE: periodic
       PAXOS_AUTO_COMPACTION_RETENTION: "1h"
-      PAXOS_TRIM_COPIES: "2"
       PAXOS_GOSSIP_PROBE_INTERVAL_MILLISECONDS: "500"
       PAXOS_GOSSIP_ACK_TIMEOUT_MILLISECONDS: "200"
       PAXOS_GOSSIP_INDIRECT_PROBES: "2"
@@ -607,6 +606,7 @@ services:
         paxos.dev/role: learner
         paxos.dev/node: learner1
         paxos.dev/version: "0.9.0"
+        paxos.dev/defaults: "0.9"
       placement:
         constraints:
         - "node.labels.paxos.learner1 == true"
@@ -650,7 +650,6 @@ services:
       PAXOS_QUOTA_COMPACTION: "true"
       PAXOS_AUTO_COMPACTION_MODE: periodic
       PAXOS_AUTO_COMPACTION_RETENTION: "1h"
-      PAXOS_TRIM_COPIES: "2"
       PAXOS_GOSSIP_PROBE_INTERVAL_MILLISECONDS: "500"
       PAXOS_GOSSIP_ACK_TIMEOUT_MILLISECONDS: "200"
       PAXOS_GOSSIP_INDIRECT_PROBES: "2"
@@ -700,6 +699,7 @@ services:
         paxos.dev/role: learner
         paxos.dev/node: learner2
         paxos.dev/version: "0.9.0"
+        paxos.dev/defaults: "0.9"
       placement:
         constraints:
         - "node.labels.paxos.learner2 == true"
@@ -742,7 +742,6 @@ services:
       PAXOS_QUOTA_COMPACTION: "true"
       PAXOS_AUTO_COMPACTION_MODE: periodic
       PAXOS_AUTO_COMPACTION_RETENTION: "1h"
-      PAXOS_TRIM_COPIES: "2"
       PAXOS_GOSSIP_PROBE_INTERVAL_MILLISECONDS: "500"
       PAXOS_GOSSIP_ACK_TIMEOUT_MILLISECONDS: "200"
       PAXOS_GOSSIP_INDIRECT_PROBES: "2"
@@ -795,6 +794,7 @@ services:
         paxos.dev/role: client
         paxos.dev/node: client1
         paxos.dev/version: "0.9.0"
+        paxos.dev/defaults: "0.9"
       resources:
         limits:
           memory: "512M"
@@ -834,7 +834,6 @@ services:
       PAXOS_QUOTA_COMPACTION: "true"
       PAXOS_AUTO_COMPACTION_MODE: periodic
       PAXOS_AUTO_COMPACTION_RETENTION: "1h"
-      PAXOS_TRIM_COPIES: "2"
       PAXOS_GOSSIP_PROBE_INTERVAL_MILLISECONDS: "500"
       PAXOS_GOSSIP_ACK_TIMEOUT_MILLISECONDS: "200"
       PAXOS_GOSSIP_INDIRECT_PROBES: "2"
@@ -887,6 +886,7 @@ services:
         paxos.dev/role: client
         paxos.dev/node: client2
         paxos.dev/version: "0.9.0"
+        paxos.dev/defaults: "0.9"
       resources:
         limits:
           memory: "512M"

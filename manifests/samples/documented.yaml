@@ -1,4 +1,5 @@
 # The default topology of ten nodes, on its usual ports: web UI on 8001-8010, applications on 6001 and 6002.
+# The requests are small, so that all ten fit on one small machine.
 apiVersion: paxos.dev/v1alpha1
 kind: PaxosCluster
 metadata:
@@ -10,6 +11,8 @@ spec:
   proposers:
     replicas: 3
     resources:
+      requests:
+        memory: 128Mi
       limits:
         memory: 512Mi
   acceptors:
@@ -17,6 +20,8 @@ spec:
     storage:
       size: 10Gi
     resources:
+      requests:
+        memory: 128Mi
       limits:
         memory: 512Mi
   learners:
@@ -25,6 +30,8 @@ spec:
       size: 10Gi
     # A learner holds keys and small values in memory, and caches larger values in the rest.
     resources:
+      requests:
+        memory: 128Mi
       limits:
         memory: 1Gi
   # At most a third of the learners' memory, or writes are refused before the quota is reached; see docs/operate/sizing.md.
@@ -33,6 +40,8 @@ spec:
   clients:
     replicas: 2
     resources:
+      requests:
+        memory: 128Mi
       limits:
         memory: 512Mi
   # Ports of Swarm's hosts, counted from here over proposers, acceptors, learners and clients in this order.

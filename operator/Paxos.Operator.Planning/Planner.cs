@@ -37,6 +37,7 @@ public static class Planner
 
         // Repairs come before changes. Each rule sees the view and what earlier ones added; one that has to wait does not stop the others.
         var plan = new PlanBuilder();
+        StartWaitRule.Report(view, plan);
         ClaimRule.Apply(view, plan);
         CertificateRule.Apply(view, plan);
         AccessRule.HoldWorkloads(view, plan);
@@ -48,6 +49,7 @@ public static class Planner
         AcceptorChangeRule.Apply(view, plan);
         RetirementRule.Apply(view, plan);
         StoppedPodRule.Apply(view, plan);
+        StartWaitRule.Apply(view, plan);
         StuckPodRule.Apply(view, plan);
         RollingUpdateRule.Apply(view, plan);
         NodeWaitRule.Apply(view, plan);
@@ -56,6 +58,7 @@ public static class Planner
         QuotaRule.Apply(view, plan);
         Inheritance.Apply(view, plan);
         PrimaryAddress.Apply(view, plan);
+        CredentialRule.Apply(view, plan);
         CertificateRule.AddMigrationWait(view, plan);
         CapacityRule.Apply(view, plan);
         ServiceRule.Apply(view, plan);

@@ -61,9 +61,15 @@ internal sealed class StackCertificates(CommandContext context, PaxosCluster clu
 
     /// <summary>Creates the CAs and certificates that are missing from the TLS folder.</summary>
     /// <param name="renews">Whether all others are issued again.</param>
-    public void Ensure(StackPlan stack, bool renews)
+    /// <param name="readsArchive">Whether the caller will ask the archive for the CA and passwords of a new folder.</param>
+    public void Ensure(StackPlan stack, bool renews, bool readsArchive = false)
     {
         var isNew = !folder.Exists;
+        if (isNew && readsArchive && cluster.Spec is { Backup: not null } or { Bootstrap: not null })
+        {
+            folder.CreateProvisional();
+        }
+
         folder.Ensure(BuildRequest(stack));
         if (isNew)
         {

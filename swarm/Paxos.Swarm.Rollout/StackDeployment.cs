@@ -57,6 +57,13 @@ internal sealed class StackDeployment(
         }
 
         await records.SaveAsync(await VerifyAsync(services, observed.Hosts, record, cancellationToken), cancellationToken);
+        if (!await new StackCredentials(context, docker, cluster, access, observed.Hosts, timeout).SettleAsync(services, cancellationToken))
+        {
+            // No application can connect before that, so it loses nothing by the downtime.
+            await new StackDeployment(context, cluster, access, new(AllowsDowntime: true), timeout).RunAsync(cancellationToken);
+            return;
+        }
+
         if (Snapshot is not null)
         {
             // A plain deployment takes the restore source off the learners. Otherwise the owner's next one would restart them.
@@ -94,7 +101,7 @@ internal sealed class StackDeployment(
                     context.WriteWarning($"labelled the host {host.Name}: {string.Join(", ", labels)}.");
                     break;
                 case WriteFolder:
-                    certificates!.Ensure(stack, options.Renews);
+                    certificates!.Ensure(stack, options.Renews, readsArchive: true);
                     users.PreparePasswords();
                     stack = certificates.AddInitialRoot(stack, services);
                     record = record with { Credentials = certificates.ReadCredentials()!.Succeed(record.Credentials) };

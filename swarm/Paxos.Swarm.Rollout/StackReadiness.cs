@@ -49,6 +49,11 @@ internal sealed class StackReadiness(CommandContext context, DockerCli docker, s
                 continue;
             }
 
+            if (health.Serves != Serving.Yes)
+            {
+                await CheckRefusalAsync(services, hosts, progress, cancellationToken);
+            }
+
             // A restore that waits for its owner should not look like a slow start until the timeout.
             var learner = reasons.Find(it => it.Service.Task.Runs && it.Service.Roles.Contains(NodeNames.Learner));
             if (clock.Elapsed > StartTime && learner.Service is not null && shown.Count < ReasonsMax && shown.Add(learner.Reason))
@@ -100,6 +105,18 @@ internal sealed class StackReadiness(CommandContext context, DockerCli docker, s
     }
 
     private static bool HasWebPort(StackService service) => service.Ports.ContainsKey(NodeImage.WebPort);
+
+    // Time does not change a learner's refusal.
+    private async Task CheckRefusalAsync(
+        IReadOnlyList<StackService> services, SwarmHosts hosts, ProgressLine progress, CancellationToken cancellationToken)
+    {
+        if (await new LearnerPorts(docker, access, hosts, services).FindRefusalAsync(cancellationToken) is var (learner, reason))
+        {
+            progress.End();
+            throw CommandFailure.Rejected($"The stack runs, but serves nothing. {learner.Node} is not ready: "
+                + SettingFields.Translate(PrintableText.FromText(reason), new()));
+        }
+    }
 
     private string FormatUsageHints(StackService client, SwarmHosts hosts)
     {

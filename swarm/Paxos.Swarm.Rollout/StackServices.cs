@@ -103,9 +103,13 @@ internal sealed class StackServices(
 
     private async Task RestartAsync(StackChange change, IReadOnlyList<StackService> services, CancellationToken cancellationToken)
     {
-        var lines = change.Difference.Describe(services).Prepend($"Changes {(allowDowntime ? "at once" : "one after another")}:");
+        // A cluster whose learners refuse to start serves nobody, and no node would become ready for a rolling update.
+        var ports = new LearnerPorts(docker, access, observed.Hosts, change.Difference.Services);
+        var isAtOnce = allowDowntime
+            || (observed.Health.Serves != Serving.Yes && await ports.FindRefusalAsync(cancellationToken) is not null);
+        var lines = change.Difference.Describe(services).Prepend($"Changes {(isAtOnce ? "at once" : "one after another")}:");
         context.WriteWarning(string.Join('\n', lines));
-        if (allowDowntime)
+        if (isAtOnce)
         {
             await change.ChangeAllAsync(services, cancellationToken);
             await UntilReplacedAsync(change, services, cancellationToken);

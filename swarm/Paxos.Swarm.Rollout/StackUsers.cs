@@ -31,12 +31,9 @@ internal sealed class StackUsers(CommandContext context, AuthSpec auth, StackAcc
         }
 
         var folder = access.OpenFolder().Root;
-        passwords[AuthSpec.Root] = ReadOrCreatePassword(context, AuthSpec.Root, Path.Combine(folder, RootFile));
-        foreach (var user in auth.PresentUsers.Where(user => user.HasPassword))
+        foreach (var (user, file) in ListPasswordFiles(auth, folder))
         {
-            // Secret names cannot contain an underscore, so SECRET.KEY never collides with user_NAME.
-            var file = user.PasswordSecret is { } secret ? $"{secret.Name}.{secret.Key}" : $"user_{user.Name}";
-            passwords[user.Name] = ReadOrCreatePassword(context, user.Name, Path.Combine(folder, Folder, file));
+            passwords[user] = ReadOrCreatePassword(context, user, file);
         }
 
         // If an older resource adds such a user again, its former password must not work.
@@ -46,6 +43,12 @@ internal sealed class StackUsers(CommandContext context, AuthSpec auth, StackAcc
     /// <exception cref="CommandFailure">A change is rejected, or the cluster does not become available in time.</exception>
     public Task ApplyAsync(IReadOnlyList<StackService> services, CancellationToken cancellationToken)
     {
+        // The store may be a restored one, whose passwords a provisional one must not overwrite.
+        if (auth.Enabled && File.Exists(access.OpenFolder().ProvisionalFile))
+        {
+            return Task.CompletedTask;
+        }
+
         var removal = auth.Enabled ? null : "paxosctl auth disable";
         return calls.RunAsync(
             services, "users", "spec.auth", removal, (channel, print) => ChangeAsync(channel, print, []), cancellationToken);
@@ -66,6 +69,16 @@ internal sealed class StackUsers(CommandContext context, AuthSpec auth, StackAcc
             return justSet.Length > 0 || updatedUsers.Length == 0 || await ChangeAsync(channel, print, updatedUsers);
         }
     }
+
+    // Secret names cannot contain an underscore, so SECRET.KEY never collides with user_NAME.
+    public static IEnumerable<(string User, string File)> ListPasswordFiles(AuthSpec auth, string folder) => !auth.Enabled ? [] :
+    [
+        (AuthSpec.Root, Path.Combine(folder, RootFile)),
+        .. from user in auth.PresentUsers
+           where user.HasPassword
+           let file = user.PasswordSecret is { } secret ? $"{secret.Name}.{secret.Key}" : $"user_{user.Name}"
+           select (user.Name, Path.Combine(folder, Folder, file)),
+    ];
 
     /// <exception cref="CommandFailure">The file has no password.</exception>
     public static string ReadOrCreatePassword(CommandContext context, string user, string path)

@@ -25,10 +25,12 @@ internal static class ServiceBuilder
             Environment = Environment(cluster, role, name, roleSpec.PodTemplate),
             Secrets = GivenSecrets(SpecFor(spec, role)),
             Labels = Labels(cluster, role, name, roleSpec.PodTemplate),
-            ServiceLabels = new (string Name, bool IsSet)[]
+            ServiceLabels = new (string Name, string? Value)[]
             {
-                (ServicePlan.AuthLabel, spec.Auth.Enabled), (ServicePlan.QuotasLabel, spec.Quotas.Count > 0),
-            }.Where(label => label.IsSet).ToDictionary(label => label.Name, _ => "enabled"),
+                (ServicePlan.AuthLabel, spec.Auth.Enabled ? "enabled" : null),
+                (ServicePlan.QuotasLabel, spec.Quotas.Count > 0 ? "enabled" : null),
+                (ClusterDefaults.Mark, cluster.Status.Defaults == ClusterDefaults.Fixed ? null : cluster.Status.Defaults),
+            }.Where(label => label.Value is not null).ToDictionary(label => label.Name, label => label.Value!),
             // ClientFrom is the first of the consecutive published client ports.
             Ports = Ports(spec.Publish, webPort, roles.Contains(NodeNames.Client) ? spec.Publish.ClientFrom + number - 1 : null),
             EndpointMode = spec.Publish.EndpointMode == EndpointMode.DnsRoundRobin ? "dnsrr" : "vip",

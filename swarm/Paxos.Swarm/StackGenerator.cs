@@ -26,7 +26,7 @@ internal static class StackGenerator
         var swarm = cluster.Spec.Swarm;
         return new StackPlan(
             cluster.Metadata.Name,
-            hasErrors ? [] : Services(cluster, currentWebPorts ?? NoWebPorts),
+            hasErrors ? [] : Services(ClusterDefaults.Apply(cluster), currentWebPorts ?? NoWebPorts),
             [
                 ("encrypted", swarm.EncryptNetwork ? "true" : null),
                 ("com.docker.network.driver.mtu", swarm.Mtu?.ToString(CultureInfo.InvariantCulture)),

@@ -68,7 +68,8 @@ internal sealed class SwarmRules(PaxosCluster cluster)
         }
 
         WarnWithoutHosts("spec.placement.acceptorNodes", placement.AcceptorNodes, NodeNames.Acceptor, cluster.Spec.Acceptors.Replicas);
-        WarnWithoutHosts("spec.placement.learnerNodes", placement.LearnerNodes, NodeNames.Learner, cluster.Spec.Learners.Replicas);
+        var learners = NodeNames.CountOf(cluster.Spec, NodeNames.Learner);
+        WarnWithoutHosts("spec.placement.learnerNodes", placement.LearnerNodes, NodeNames.Learner, learners);
 
         void WarnWithoutHosts(string path, IReadOnlyList<string> hosts, string role, int replicas)
         {

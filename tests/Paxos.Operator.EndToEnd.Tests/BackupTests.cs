@@ -49,7 +49,7 @@ public sealed class BackupTests(ITestOutputHelper output) : RealHostsTests
     }
 
     [LocalFact(isLong: true)]
-    public async Task After_the_namespace_is_deleted_the_same_manifest_brings_the_data_back_and_one_without_bootstrap_warns()
+    public async Task After_the_namespace_is_deleted_the_same_manifest_brings_the_data_back()
     {
         const string Bootstrap = "bootstrap: {fromBackup: {" + Archive + ", allowEmpty: true}}";
         var orders = new TestCluster(Testbed, "orders");
@@ -64,12 +64,6 @@ public sealed class BackupTests(ITestOutputHelper output) : RealHostsTests
         Assert.Equal(["first day", "restored"], await AppendAsync(orders, "restored"));
         await orders.EventuallyAsync("the CronJob names the new cluster", async () =>
             (await orders.KubectlAsync("get", "cronjobs", "-o", "json")).Contains(second, StringComparison.Ordinal));
-
-        await Hosts.RecreateNamespaceAsync(retainedClaim: "backups");
-        await CreateAsync(orders);
-
-        output.WriteLine(await orders.UntilConditionAsync("BackupNotRestored", "True", "ArchiveHasOtherClusters"));
-        await orders.UntilEventAsync("Warning", "ArchiveHasOtherClusters", "spec.bootstrap");
     }
 
     [LocalFact(isLong: true)]
@@ -134,7 +128,7 @@ public sealed class BackupTests(ITestOutputHelper output) : RealHostsTests
         Assert.Equal(["first", "second", "third"], await AppendAsync(cluster, "third"));
     }
 
-    private static async Task CreateArchiveAsync(TestCluster cluster, string storageClass = "shared")
+    internal static async Task CreateArchiveAsync(TestCluster cluster, string storageClass = "shared")
     {
         await cluster.GiveSecretAsync("backup-key", ("keys", new string('7', 64)));
         await cluster.ApplyAsync($$"""

@@ -29,7 +29,7 @@ public sealed class StackTests
             Assert.Equal($"{service}:7000", options.PeerAddress);
             Assert.Equal(cluster.Spec.Acceptors.Replicas, options.Acceptors.Count);
             Assert.Equal(cluster.Spec.Consensus.HeartbeatMilliseconds, options.Protocol.HeartbeatMilliseconds);
-            Assert.Equal(cluster.Spec.Consensus.TrimCopies ?? Math.Min(2, cluster.Spec.Learners.Replicas), options.Protocol.TrimCopies);
+            Assert.Equal(cluster.Spec.Consensus.TrimCopies ?? (cluster.Spec.Learners.Replicas == 1 ? 1 : 2), options.Protocol.TrimCopies);
             Assert.Equal(cluster.Spec.Gossip.ProbeIntervalMilliseconds, options.Gossip.ProbeIntervalMilliseconds);
             Assert.Equal(cluster.Spec.Logging.Format, options.LogFormat.ToString(), ignoreCase: true);
         }

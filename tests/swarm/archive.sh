@@ -33,6 +33,44 @@ comes_back_with() {
   remove_stack "$STACK" && volumes | xargs docker volume rm && deploys "${@:2}" && store get colour | grep -x "$1"
 }
 
+# The stack, its volumes, the swarm's record and the TLS folder are lost. The secrets of the archive stay.
+loses_all() {
+  remove_stack "$STACK" && volumes | xargs docker volume rm && rm -rf "${work:?}/$STACK.tls" \
+    && docker config ls --quiet --filter "label=paxos.dev/record=$STACK" | xargs docker config rm
+}
+
+# Arguments: how many lines of archive_fields the resource has.
+deploys_with_users() {
+  local fields
+  mapfile -t fields < <(archive_fields | head -n "$1" | sed 's/prefix: orders/prefix: secure/')
+  write_resource "${fields[@]}" 'tls: {source: Operator}' \
+    "auth: {enabled: true, roles: [{name: app, permissions: [{access: ReadWrite, prefix: ''}]}], users: [{name: app, roles: [app]}]}" \
+    && control swarm deploy -f "$resource" 2>&1 | tee "$work/deployed"
+  return "${PIPESTATUS[0]}"
+}
+
+as_application() {
+  store --cacert "$work/saved/clients-ca.crt" --user "app:$(< "$work/saved/passwords/user_app")" "$@"
+}
+
+as_root() {
+  store --cacert "$work/saved/clients-ca.crt" --cert "$work/saved/users/root.crt" --key "$work/saved/users/root.key" "$@"
+}
+
+changes_password_and_writes() {
+  echo changed > "$work/$STACK.tls/passwords/user_app" && without_restart deploys_with_users 2 && cp -r "$work/$STACK.tls" "$work/saved" \
+    && as_application put colour violet && as_root backup now --wait
+}
+
+serves_as_before() {
+  as_application get colour | grep -x violet && as_root user list \
+    && cmp "$work/saved/web-password" "$work/$STACK.tls/web-password" && cmp "$work/saved/root-password" "$work/$STACK.tls/root-password"
+}
+
+waits_without_bootstrap() {
+  loses_all && ! deploys_with_users 1 && grep 'serves nothing.*spec.bootstrap' "$work/deployed"
+}
+
 command -v weed > /dev/null || skip "there is no SeaweedFS"
 prepare
 trap clean_with_archive EXIT
@@ -52,4 +90,14 @@ check "without the stack and its volumes, the same resource brings the data back
 check "the new cluster archives too" archives blue
 check "after a second disaster, its data comes back" comes_back_with blue
 check "a named revision of the first cluster comes back" comes_back_with red "${red[@]}"
+check "the stack is removed" loses_all
+check "a stack with TLS and users begins" deploys_with_users 2
+check "a password changes, and a write is archived" changes_password_and_writes
+check "all but the archive is lost" loses_all
+check "the same resource restores the stack" deploys_with_users 2
+check "applications connect with their old CA, certificate and password" serves_as_before
+check "the same resource leaves nothing to do" has_nothing_to_do "$resource"
+check "without spec.bootstrap, a lost stack waits and says why" waits_without_bootstrap
+check "with it, the waiting stack is restored" deploys_with_users 2
+check "applications connect as before again" serves_as_before
 end_checks

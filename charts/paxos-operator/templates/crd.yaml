@@ -241,17 +241,16 @@ spec:
                             pattern: "^[0-9]{1,12}(\\.[0-9]{1,9})?(m|k|M|G|T|Ki|Mi|Gi|Ti)?$"
                             default: "100m"
                           memory:
-                            description: "The amount of memory. In bytes. It must be an amount such as 250m, 2, 512Mi or 10Gi."
+                            description: "The amount of memory. Defaults to the limit for a learner or a combined node, and to half of it for others. In bytes. It must be an amount such as 250m, 2, 512Mi or 10Gi."
                             x-kubernetes-int-or-string: true
                             anyOf:
                             - type: integer
                             - type: string
                             minimum: 0
                             pattern: "^[0-9]{1,12}(\\.[0-9]{1,9})?(m|k|M|G|T|Ki|Mi|Gi|Ti)?$"
-                            default: "128Mi"
                         default: {}
                       limits:
-                        description: "The node's resource limits. Without them, a node can use all of its host's resources."
+                        description: "The node's resource limits."
                         type: object
                         properties:
                           cpu:
@@ -263,7 +262,7 @@ spec:
                             minimum: 0
                             pattern: "^[0-9]{1,12}(\\.[0-9]{1,9})?(m|k|M|G|T|Ki|Mi|Gi|Ti)?$"
                           memory:
-                            description: "The memory limit, by which the node sizes its buffers and caches. A learner can hold keys and small values (at most 256 bytes each) up to about a third of this limit. In bytes. It must be an amount such as 250m, 2, 512Mi or 10Gi."
+                            description: "The memory limit, by which the node sizes its buffers and caches. A learner can hold keys and small values (at most 256 bytes each) up to about a third of this limit. Defaults to 1Gi for a learner or a combined node and to 512Mi for others, or to a larger request. In bytes. It must be an amount such as 250m, 2, 512Mi or 10Gi."
                             x-kubernetes-int-or-string: true
                             anyOf:
                             - type: integer
@@ -1289,17 +1288,16 @@ spec:
                             pattern: "^[0-9]{1,12}(\\.[0-9]{1,9})?(m|k|M|G|T|Ki|Mi|Gi|Ti)?$"
                             default: "100m"
                           memory:
-                            description: "The amount of memory. In bytes. It must be an amount such as 250m, 2, 512Mi or 10Gi."
+                            description: "The amount of memory. Defaults to the limit for a learner or a combined node, and to half of it for others. In bytes. It must be an amount such as 250m, 2, 512Mi or 10Gi."
                             x-kubernetes-int-or-string: true
                             anyOf:
                             - type: integer
                             - type: string
                             minimum: 0
                             pattern: "^[0-9]{1,12}(\\.[0-9]{1,9})?(m|k|M|G|T|Ki|Mi|Gi|Ti)?$"
-                            default: "128Mi"
                         default: {}
                       limits:
-                        description: "The node's resource limits. Without them, a node can use all of its host's resources."
+                        description: "The node's resource limits."
                         type: object
                         properties:
                           cpu:
@@ -1311,7 +1309,7 @@ spec:
                             minimum: 0
                             pattern: "^[0-9]{1,12}(\\.[0-9]{1,9})?(m|k|M|G|T|Ki|Mi|Gi|Ti)?$"
                           memory:
-                            description: "The memory limit, by which the node sizes its buffers and caches. A learner can hold keys and small values (at most 256 bytes each) up to about a third of this limit. In bytes. It must be an amount such as 250m, 2, 512Mi or 10Gi."
+                            description: "The memory limit, by which the node sizes its buffers and caches. A learner can hold keys and small values (at most 256 bytes each) up to about a third of this limit. Defaults to 1Gi for a learner or a combined node and to 512Mi for others, or to a larger request. In bytes. It must be an amount such as 250m, 2, 512Mi or 10Gi."
                             x-kubernetes-int-or-string: true
                             anyOf:
                             - type: integer
@@ -2314,12 +2312,11 @@ spec:
                 type: object
                 properties:
                   replicas:
-                    description: "The number of learners. More learners serve more reads, but the leader sends every write to each of them."
+                    description: "The number of learners. Defaults to one more than the acceptors that may fail, and at least 2. More learners serve more reads, but the leader sends every write to each of them."
                     type: integer
                     format: int32
                     minimum: 1
                     maximum: 32
-                    default: 2
                   storage:
                     description: "Each learner's volume, which holds its log and snapshots. A lost volume is rebuilt from the other learners."
                     type: object
@@ -2399,17 +2396,16 @@ spec:
                             pattern: "^[0-9]{1,12}(\\.[0-9]{1,9})?(m|k|M|G|T|Ki|Mi|Gi|Ti)?$"
                             default: "100m"
                           memory:
-                            description: "The amount of memory. In bytes. It must be an amount such as 250m, 2, 512Mi or 10Gi."
+                            description: "The amount of memory. Defaults to the limit for a learner or a combined node, and to half of it for others. In bytes. It must be an amount such as 250m, 2, 512Mi or 10Gi."
                             x-kubernetes-int-or-string: true
                             anyOf:
                             - type: integer
                             - type: string
                             minimum: 0
                             pattern: "^[0-9]{1,12}(\\.[0-9]{1,9})?(m|k|M|G|T|Ki|Mi|Gi|Ti)?$"
-                            default: "128Mi"
                         default: {}
                       limits:
-                        description: "The node's resource limits. Without them, a node can use all of its host's resources."
+                        description: "The node's resource limits."
                         type: object
                         properties:
                           cpu:
@@ -2421,7 +2417,7 @@ spec:
                             minimum: 0
                             pattern: "^[0-9]{1,12}(\\.[0-9]{1,9})?(m|k|M|G|T|Ki|Mi|Gi|Ti)?$"
                           memory:
-                            description: "The memory limit, by which the node sizes its buffers and caches. A learner can hold keys and small values (at most 256 bytes each) up to about a third of this limit. In bytes. It must be an amount such as 250m, 2, 512Mi or 10Gi."
+                            description: "The memory limit, by which the node sizes its buffers and caches. A learner can hold keys and small values (at most 256 bytes each) up to about a third of this limit. Defaults to 1Gi for a learner or a combined node and to 512Mi for others, or to a larger request. In bytes. It must be an amount such as 250m, 2, 512Mi or 10Gi."
                             x-kubernetes-int-or-string: true
                             anyOf:
                             - type: integer
@@ -3505,17 +3501,16 @@ spec:
                             pattern: "^[0-9]{1,12}(\\.[0-9]{1,9})?(m|k|M|G|T|Ki|Mi|Gi|Ti)?$"
                             default: "100m"
                           memory:
-                            description: "The amount of memory. In bytes. It must be an amount such as 250m, 2, 512Mi or 10Gi."
+                            description: "The amount of memory. Defaults to the limit for a learner or a combined node, and to half of it for others. In bytes. It must be an amount such as 250m, 2, 512Mi or 10Gi."
                             x-kubernetes-int-or-string: true
                             anyOf:
                             - type: integer
                             - type: string
                             minimum: 0
                             pattern: "^[0-9]{1,12}(\\.[0-9]{1,9})?(m|k|M|G|T|Ki|Mi|Gi|Ti)?$"
-                            default: "128Mi"
                         default: {}
                       limits:
-                        description: "The node's resource limits. Without them, a node can use all of its host's resources."
+                        description: "The node's resource limits."
                         type: object
                         properties:
                           cpu:
@@ -3527,7 +3522,7 @@ spec:
                             minimum: 0
                             pattern: "^[0-9]{1,12}(\\.[0-9]{1,9})?(m|k|M|G|T|Ki|Mi|Gi|Ti)?$"
                           memory:
-                            description: "The memory limit, by which the node sizes its buffers and caches. A learner can hold keys and small values (at most 256 bytes each) up to about a third of this limit. In bytes. It must be an amount such as 250m, 2, 512Mi or 10Gi."
+                            description: "The memory limit, by which the node sizes its buffers and caches. A learner can hold keys and small values (at most 256 bytes each) up to about a third of this limit. Defaults to 1Gi for a learner or a combined node and to 512Mi for others, or to a larger request. In bytes. It must be an amount such as 250m, 2, 512Mi or 10Gi."
                             x-kubernetes-int-or-string: true
                             anyOf:
                             - type: integer
@@ -4998,12 +4993,11 @@ spec:
                     maximum: 4096
                     default: 64
                   quotaMebibytes:
-                    description: "The store size at which the NOSPACE alarm blocks further growth; 0 for no quota. The effective limit is at most about a third of a learner's memory. In MiB."
+                    description: "The store size at which the NOSPACE alarm blocks further growth; 0 for no quota. Defaults to what the learners' disks and memory hold, and at most 2048. In MiB."
                     type: integer
                     format: int32
                     minimum: 0
                     maximum: 1048576
-                    default: 2048
                   quotaCompaction:
                     description: "Compacts the oldest revisions before the store reaches its quota. If false, they are kept and the NOSPACE alarm blocks writes."
                     type: boolean
@@ -5022,7 +5016,7 @@ spec:
                     maxLength: 18
                     default: "1h"
                   trimCopies:
-                    description: "How many learners must have a log entry in a durable snapshot before acceptors trim it. Defaults to 2, or to 1 with a single learner."
+                    description: "How many learners must have a log entry in a durable snapshot before acceptors trim it. Defaults to one more than the acceptors that may fail and at least 2, or to all learners if there are fewer."
                     type: integer
                     format: int32
                     minimum: 1
@@ -6317,8 +6311,8 @@ spec:
                 default: false
             x-kubernetes-validations:
             - rule: "(has(self.layout) ? self.layout : 'Separate') == (has(oldSelf.layout) ? oldSelf.layout : 'Separate')"
-              message: "spec.layout cannot be changed. Create a cluster with another name in the new layout, and restore a backup into it with spec.bootstrap.fromBackup or paxosctl snapshot restore. (rule layout-fixed)"
-              messageExpression: "'spec.layout cannot be changed. Create a cluster with another name in the new layout, and restore a backup into it with spec.bootstrap.fromBackup or paxosctl snapshot restore. Given: %s before, now %s (rule layout-fixed).'.format([(has(oldSelf.layout) ? oldSelf.layout : 'Separate'), (has(self.layout) ? self.layout : 'Separate')])"
+              message: "spec.layout cannot be changed. Create a cluster with another name in the new layout, and restore a backup into it with spec.bootstrap.fromBackup. (rule layout-fixed)"
+              messageExpression: "'spec.layout cannot be changed. Create a cluster with another name in the new layout, and restore a backup into it with spec.bootstrap.fromBackup. Given: %s before, now %s (rule layout-fixed).'.format([(has(oldSelf.layout) ? oldSelf.layout : 'Separate'), (has(self.layout) ? self.layout : 'Separate')])"
               fieldPath: ".layout"
             - rule: "!(has(self.layout) && self.layout == 'Combined') || self.acceptors.replicas in [1, 3, 5]"
               message: "spec.acceptors.replicas must be 1, 3 or 5 when spec.layout is Combined. (rule layout-replicas)"
@@ -6332,7 +6326,7 @@ spec:
               message: "spec.proposers.replicas must be omitted when spec.layout is Combined, because the acceptors have all roles. Use spec.acceptors.replicas. (rule layout-fields)"
               messageExpression: "'spec.proposers.replicas must be omitted when spec.layout is Combined, because the acceptors have all roles. Use spec.acceptors.replicas. Given: %s (rule layout-fields).'.format([self.layout])"
               fieldPath: ".proposers.replicas"
-            - rule: "!(has(self.layout) && self.layout == 'Combined') || (self.proposers.resources.requests.cpu == '100m' && self.proposers.resources.requests.memory == '128Mi' && !has(self.proposers.resources.limits.cpu) && !has(self.proposers.resources.limits.memory))"
+            - rule: "!(has(self.layout) && self.layout == 'Combined') || (self.proposers.resources.requests.cpu == '100m' && (!has(self.proposers.resources.requests.memory) || self.proposers.resources.requests.memory == '128Mi') && !has(self.proposers.resources.limits.cpu) && !has(self.proposers.resources.limits.memory))"
               message: "spec.proposers.resources must be omitted when spec.layout is Combined, because the acceptors have all roles. Use spec.acceptors.resources. (rule layout-fields)"
               messageExpression: "'spec.proposers.resources must be omitted when spec.layout is Combined, because the acceptors have all roles. Use spec.acceptors.resources. Given: %s (rule layout-fields).'.format([self.layout])"
               fieldPath: ".proposers.resources"
@@ -6340,11 +6334,11 @@ spec:
               message: "spec.proposers.podTemplate must be omitted when spec.layout is Combined, because the acceptors have all roles. Use spec.acceptors.podTemplate. (rule layout-fields)"
               messageExpression: "'spec.proposers.podTemplate must be omitted when spec.layout is Combined, because the acceptors have all roles. Use spec.acceptors.podTemplate. Given: %s (rule layout-fields).'.format([self.layout])"
               fieldPath: ".proposers.podTemplate"
-            - rule: "!(has(self.layout) && self.layout == 'Combined') || (self.learners.replicas == 2)"
+            - rule: "!(has(self.layout) && self.layout == 'Combined') || ((!has(self.learners.replicas) || self.learners.replicas == 2))"
               message: "spec.learners.replicas must be omitted when spec.layout is Combined, because the acceptors have all roles. Use spec.acceptors.replicas. (rule layout-fields)"
               messageExpression: "'spec.learners.replicas must be omitted when spec.layout is Combined, because the acceptors have all roles. Use spec.acceptors.replicas. Given: %s (rule layout-fields).'.format([self.layout])"
               fieldPath: ".learners.replicas"
-            - rule: "!(has(self.layout) && self.layout == 'Combined') || (self.learners.resources.requests.cpu == '100m' && self.learners.resources.requests.memory == '128Mi' && !has(self.learners.resources.limits.cpu) && !has(self.learners.resources.limits.memory))"
+            - rule: "!(has(self.layout) && self.layout == 'Combined') || (self.learners.resources.requests.cpu == '100m' && (!has(self.learners.resources.requests.memory) || self.learners.resources.requests.memory == '128Mi') && !has(self.learners.resources.limits.cpu) && !has(self.learners.resources.limits.memory))"
               message: "spec.learners.resources must be omitted when spec.layout is Combined, because the acceptors have all roles. Use spec.acceptors.resources. (rule layout-fields)"
               messageExpression: "'spec.learners.resources must be omitted when spec.layout is Combined, because the acceptors have all roles. Use spec.acceptors.resources. Given: %s (rule layout-fields).'.format([self.layout])"
               fieldPath: ".learners.resources"
@@ -6356,7 +6350,7 @@ spec:
               message: "spec.clients.replicas must be omitted when spec.layout is Combined, because the acceptors have all roles. Use spec.acceptors.replicas. (rule layout-fields)"
               messageExpression: "'spec.clients.replicas must be omitted when spec.layout is Combined, because the acceptors have all roles. Use spec.acceptors.replicas. Given: %s (rule layout-fields).'.format([self.layout])"
               fieldPath: ".clients.replicas"
-            - rule: "!(has(self.layout) && self.layout == 'Combined') || (self.clients.resources.requests.cpu == '100m' && self.clients.resources.requests.memory == '128Mi' && !has(self.clients.resources.limits.cpu) && !has(self.clients.resources.limits.memory))"
+            - rule: "!(has(self.layout) && self.layout == 'Combined') || (self.clients.resources.requests.cpu == '100m' && (!has(self.clients.resources.requests.memory) || self.clients.resources.requests.memory == '128Mi') && !has(self.clients.resources.limits.cpu) && !has(self.clients.resources.limits.memory))"
               message: "spec.clients.resources must be omitted when spec.layout is Combined, because the acceptors have all roles. Use spec.acceptors.resources. (rule layout-fields)"
               messageExpression: "'spec.clients.resources must be omitted when spec.layout is Combined, because the acceptors have all roles. Use spec.acceptors.resources. Given: %s (rule layout-fields).'.format([self.layout])"
               fieldPath: ".clients.resources"
@@ -6384,9 +6378,9 @@ spec:
               message: "spec.acceptors.replicas must be odd: an even number adds no fault tolerance. To allow it, set spec.acceptors.allowEven: true. (rule acceptors-odd)"
               messageExpression: "'spec.acceptors.replicas must be odd: an even number adds no fault tolerance. To allow it, set spec.acceptors.allowEven: true. Given: %s (rule acceptors-odd).'.format([self.acceptors.replicas])"
               fieldPath: ".acceptors.replicas"
-            - rule: "!has(self.consensus.trimCopies) || self.consensus.trimCopies <= ((has(self.layout) && self.layout == 'Combined') ? self.acceptors.replicas : self.learners.replicas)"
+            - rule: "!has(self.consensus.trimCopies) || self.consensus.trimCopies <= ((has(self.layout) && self.layout == 'Combined') ? self.acceptors.replicas : (has(self.learners.replicas) ? self.learners.replicas : has(self.placement.learnerNodes) && size(self.placement.learnerNodes) > 0 ? size(self.placement.learnerNodes) : self.acceptors.replicas < 5 ? 2 : (self.acceptors.replicas + 1) / 2))"
               message: "spec.consensus.trimCopies must be at most the number of learners, or acceptors never trim their log and their disks fill. (rule trim-copies)"
-              messageExpression: "'spec.consensus.trimCopies must be at most the number of learners, or acceptors never trim their log and their disks fill. Given: %s and %s (rule trim-copies).'.format([self.consensus.trimCopies, ((has(self.layout) && self.layout == 'Combined') ? self.acceptors.replicas : self.learners.replicas)])"
+              messageExpression: "'spec.consensus.trimCopies must be at most the number of learners, or acceptors never trim their log and their disks fill. Given: %s and %s (rule trim-copies).'.format([self.consensus.trimCopies, ((has(self.layout) && self.layout == 'Combined') ? self.acceptors.replicas : (has(self.learners.replicas) ? self.learners.replicas : has(self.placement.learnerNodes) && size(self.placement.learnerNodes) > 0 ? size(self.placement.learnerNodes) : self.acceptors.replicas < 5 ? 2 : (self.acceptors.replicas + 1) / 2))])"
               fieldPath: ".consensus.trimCopies"
             - rule: "self.consensus.electionMinimumMilliseconds >= 4 * self.consensus.heartbeatMilliseconds"
               message: "spec.consensus.electionMinimumMilliseconds must be at least four times spec.consensus.heartbeatMilliseconds. (rule election-heartbeats)"
@@ -6420,47 +6414,47 @@ spec:
               message: "spec.learners.storage.maxSize must be at least spec.learners.storage.size. (rule storage-max)"
               messageExpression: "'spec.learners.storage.maxSize must be at least spec.learners.storage.size. Given: %s and %s (rule storage-max).'.format([self.learners.storage.maxSize, self.learners.storage.size])"
               fieldPath: ".learners.storage.maxSize"
-            - rule: "!has(self.acceptors.resources.limits.cpu) || quantity(string(self.acceptors.resources.limits.cpu)).compareTo(quantity(string(self.acceptors.resources.requests.cpu))) >= 0"
+            - rule: "!has(self.acceptors.resources.limits.cpu) || !has(self.acceptors.resources.requests.cpu) || quantity(string(self.acceptors.resources.limits.cpu)).compareTo(quantity(string(self.acceptors.resources.requests.cpu))) >= 0"
               message: "spec.acceptors.resources.limits.cpu must be at least spec.acceptors.resources.requests.cpu. (rule requests-limits)"
               messageExpression: "'spec.acceptors.resources.limits.cpu must be at least spec.acceptors.resources.requests.cpu. Given: %s and %s (rule requests-limits).'.format([self.acceptors.resources.limits.cpu, self.acceptors.resources.requests.cpu])"
               fieldPath: ".acceptors.resources.limits.cpu"
-            - rule: "!has(self.acceptors.resources.limits.memory) || quantity(string(self.acceptors.resources.limits.memory)).compareTo(quantity(string(self.acceptors.resources.requests.memory))) >= 0"
+            - rule: "!has(self.acceptors.resources.limits.memory) || !has(self.acceptors.resources.requests.memory) || quantity(string(self.acceptors.resources.limits.memory)).compareTo(quantity(string(self.acceptors.resources.requests.memory))) >= 0"
               message: "spec.acceptors.resources.limits.memory must be at least spec.acceptors.resources.requests.memory. (rule requests-limits)"
               messageExpression: "'spec.acceptors.resources.limits.memory must be at least spec.acceptors.resources.requests.memory. Given: %s and %s (rule requests-limits).'.format([self.acceptors.resources.limits.memory, self.acceptors.resources.requests.memory])"
               fieldPath: ".acceptors.resources.limits.memory"
-            - rule: "!has(self.proposers.resources.limits.cpu) || quantity(string(self.proposers.resources.limits.cpu)).compareTo(quantity(string(self.proposers.resources.requests.cpu))) >= 0"
+            - rule: "!has(self.proposers.resources.limits.cpu) || !has(self.proposers.resources.requests.cpu) || quantity(string(self.proposers.resources.limits.cpu)).compareTo(quantity(string(self.proposers.resources.requests.cpu))) >= 0"
               message: "spec.proposers.resources.limits.cpu must be at least spec.proposers.resources.requests.cpu. (rule requests-limits)"
               messageExpression: "'spec.proposers.resources.limits.cpu must be at least spec.proposers.resources.requests.cpu. Given: %s and %s (rule requests-limits).'.format([self.proposers.resources.limits.cpu, self.proposers.resources.requests.cpu])"
               fieldPath: ".proposers.resources.limits.cpu"
-            - rule: "!has(self.proposers.resources.limits.memory) || quantity(string(self.proposers.resources.limits.memory)).compareTo(quantity(string(self.proposers.resources.requests.memory))) >= 0"
+            - rule: "!has(self.proposers.resources.limits.memory) || !has(self.proposers.resources.requests.memory) || quantity(string(self.proposers.resources.limits.memory)).compareTo(quantity(string(self.proposers.resources.requests.memory))) >= 0"
               message: "spec.proposers.resources.limits.memory must be at least spec.proposers.resources.requests.memory. (rule requests-limits)"
               messageExpression: "'spec.proposers.resources.limits.memory must be at least spec.proposers.resources.requests.memory. Given: %s and %s (rule requests-limits).'.format([self.proposers.resources.limits.memory, self.proposers.resources.requests.memory])"
               fieldPath: ".proposers.resources.limits.memory"
-            - rule: "!has(self.learners.resources.limits.cpu) || quantity(string(self.learners.resources.limits.cpu)).compareTo(quantity(string(self.learners.resources.requests.cpu))) >= 0"
+            - rule: "!has(self.learners.resources.limits.cpu) || !has(self.learners.resources.requests.cpu) || quantity(string(self.learners.resources.limits.cpu)).compareTo(quantity(string(self.learners.resources.requests.cpu))) >= 0"
               message: "spec.learners.resources.limits.cpu must be at least spec.learners.resources.requests.cpu. (rule requests-limits)"
               messageExpression: "'spec.learners.resources.limits.cpu must be at least spec.learners.resources.requests.cpu. Given: %s and %s (rule requests-limits).'.format([self.learners.resources.limits.cpu, self.learners.resources.requests.cpu])"
               fieldPath: ".learners.resources.limits.cpu"
-            - rule: "!has(self.learners.resources.limits.memory) || quantity(string(self.learners.resources.limits.memory)).compareTo(quantity(string(self.learners.resources.requests.memory))) >= 0"
+            - rule: "!has(self.learners.resources.limits.memory) || !has(self.learners.resources.requests.memory) || quantity(string(self.learners.resources.limits.memory)).compareTo(quantity(string(self.learners.resources.requests.memory))) >= 0"
               message: "spec.learners.resources.limits.memory must be at least spec.learners.resources.requests.memory. (rule requests-limits)"
               messageExpression: "'spec.learners.resources.limits.memory must be at least spec.learners.resources.requests.memory. Given: %s and %s (rule requests-limits).'.format([self.learners.resources.limits.memory, self.learners.resources.requests.memory])"
               fieldPath: ".learners.resources.limits.memory"
-            - rule: "!has(self.clients.resources.limits.cpu) || quantity(string(self.clients.resources.limits.cpu)).compareTo(quantity(string(self.clients.resources.requests.cpu))) >= 0"
+            - rule: "!has(self.clients.resources.limits.cpu) || !has(self.clients.resources.requests.cpu) || quantity(string(self.clients.resources.limits.cpu)).compareTo(quantity(string(self.clients.resources.requests.cpu))) >= 0"
               message: "spec.clients.resources.limits.cpu must be at least spec.clients.resources.requests.cpu. (rule requests-limits)"
               messageExpression: "'spec.clients.resources.limits.cpu must be at least spec.clients.resources.requests.cpu. Given: %s and %s (rule requests-limits).'.format([self.clients.resources.limits.cpu, self.clients.resources.requests.cpu])"
               fieldPath: ".clients.resources.limits.cpu"
-            - rule: "!has(self.clients.resources.limits.memory) || quantity(string(self.clients.resources.limits.memory)).compareTo(quantity(string(self.clients.resources.requests.memory))) >= 0"
+            - rule: "!has(self.clients.resources.limits.memory) || !has(self.clients.resources.requests.memory) || quantity(string(self.clients.resources.limits.memory)).compareTo(quantity(string(self.clients.resources.requests.memory))) >= 0"
               message: "spec.clients.resources.limits.memory must be at least spec.clients.resources.requests.memory. (rule requests-limits)"
               messageExpression: "'spec.clients.resources.limits.memory must be at least spec.clients.resources.requests.memory. Given: %s and %s (rule requests-limits).'.format([self.clients.resources.limits.memory, self.clients.resources.requests.memory])"
               fieldPath: ".clients.resources.limits.memory"
-            - rule: "!has(self.publish.webFrom) || !has(self.publish.clientFrom) || self.publish.webFrom >= self.publish.clientFrom + ((has(self.layout) && self.layout == 'Combined') ? self.acceptors.replicas : self.clients.replicas) || self.publish.clientFrom >= self.publish.webFrom + (self.acceptors.replicas + ((has(self.layout) && self.layout == 'Combined') ? 0 : self.proposers.replicas + self.learners.replicas + self.clients.replicas))"
+            - rule: "!has(self.publish.webFrom) || !has(self.publish.clientFrom) || self.publish.webFrom >= self.publish.clientFrom + ((has(self.layout) && self.layout == 'Combined') ? self.acceptors.replicas : self.clients.replicas) || self.publish.clientFrom >= self.publish.webFrom + (self.acceptors.replicas + ((has(self.layout) && self.layout == 'Combined') ? 0 : self.proposers.replicas + (has(self.learners.replicas) ? self.learners.replicas : has(self.placement.learnerNodes) && size(self.placement.learnerNodes) > 0 ? size(self.placement.learnerNodes) : self.acceptors.replicas < 5 ? 2 : (self.acceptors.replicas + 1) / 2) + self.clients.replicas))"
               message: "The ports from spec.publish.clientFrom must not overlap the ports from spec.publish.webFrom. (rule ports-collide)"
               messageExpression: "'The ports from spec.publish.clientFrom must not overlap the ports from spec.publish.webFrom. Given: %s and %s (rule ports-collide).'.format([self.publish.webFrom, self.publish.clientFrom])"
               fieldPath: ".publish.clientFrom"
-            - rule: "!has(self.publish.webFrom) || self.publish.webFrom + (self.acceptors.replicas + ((has(self.layout) && self.layout == 'Combined') ? 0 : self.proposers.replicas + self.learners.replicas + self.clients.replicas)) <= 65536"
+            - rule: "!has(self.publish.webFrom) || self.publish.webFrom + (self.acceptors.replicas + ((has(self.layout) && self.layout == 'Combined') ? 0 : self.proposers.replicas + (has(self.learners.replicas) ? self.learners.replicas : has(self.placement.learnerNodes) && size(self.placement.learnerNodes) > 0 ? size(self.placement.learnerNodes) : self.acceptors.replicas < 5 ? 2 : (self.acceptors.replicas + 1) / 2) + self.clients.replicas)) <= 65536"
               message: "spec.publish.webFrom must be low enough that no port is above 65535. (rule ports-end)"
               messageExpression: "'spec.publish.webFrom must be low enough that no port is above 65535. Given: %s (rule ports-end).'.format([self.publish.webFrom])"
               fieldPath: ".publish.webFrom"
-            - rule: "!has(self.publish.webFrom) || [2377, 7946].all(port, port < self.publish.webFrom || port >= self.publish.webFrom + (self.acceptors.replicas + ((has(self.layout) && self.layout == 'Combined') ? 0 : self.proposers.replicas + self.learners.replicas + self.clients.replicas)))"
+            - rule: "!has(self.publish.webFrom) || [2377, 7946].all(port, port < self.publish.webFrom || port >= self.publish.webFrom + (self.acceptors.replicas + ((has(self.layout) && self.layout == 'Combined') ? 0 : self.proposers.replicas + (has(self.learners.replicas) ? self.learners.replicas : has(self.placement.learnerNodes) && size(self.placement.learnerNodes) > 0 ? size(self.placement.learnerNodes) : self.acceptors.replicas < 5 ? 2 : (self.acceptors.replicas + 1) / 2) + self.clients.replicas)))"
               message: "The ports from spec.publish.webFrom must not include 2377 or 7946, which Swarm itself listens on. (rule ports-reserved)"
               messageExpression: "'The ports from spec.publish.webFrom must not include 2377 or 7946, which Swarm itself listens on. Given: %s (rule ports-reserved).'.format([self.publish.webFrom])"
               fieldPath: ".publish.webFrom"
@@ -6476,11 +6470,11 @@ spec:
               message: "spec.publish.endpointMode must be VirtualIP when spec.publish.mode is Ingress. (rule ingress-endpoint)"
               messageExpression: "'spec.publish.endpointMode must be VirtualIP when spec.publish.mode is Ingress. Given: %s (rule ingress-endpoint).'.format([self.publish.endpointMode])"
               fieldPath: ".publish.endpointMode"
-            - rule: "!has(self.placement.acceptorNodes) || size(self.placement.acceptorNodes) == 0 || size(self.placement.acceptorNodes) == self.acceptors.replicas"
+            - rule: "!has(self.placement.acceptorNodes) || size(self.placement.acceptorNodes) == 0 || !has(self.acceptors.replicas) || size(self.placement.acceptorNodes) == self.acceptors.replicas"
               message: "spec.placement.acceptorNodes must name one host for each node (spec.acceptors.replicas), or none. (rule hosts-count)"
               messageExpression: "'spec.placement.acceptorNodes must name one host for each node (spec.acceptors.replicas), or none. Given: %s and %s (rule hosts-count).'.format([size(self.placement.acceptorNodes), self.acceptors.replicas])"
               fieldPath: ".placement.acceptorNodes"
-            - rule: "!has(self.placement.learnerNodes) || size(self.placement.learnerNodes) == 0 || size(self.placement.learnerNodes) == self.learners.replicas"
+            - rule: "!has(self.placement.learnerNodes) || size(self.placement.learnerNodes) == 0 || !has(self.learners.replicas) || size(self.placement.learnerNodes) == self.learners.replicas"
               message: "spec.placement.learnerNodes must name one host for each node (spec.learners.replicas), or none. (rule hosts-count)"
               messageExpression: "'spec.placement.learnerNodes must name one host for each node (spec.learners.replicas), or none. Given: %s and %s (rule hosts-count).'.format([size(self.placement.learnerNodes), self.learners.replicas])"
               fieldPath: ".placement.learnerNodes"
@@ -6693,6 +6687,12 @@ spec:
                     description: "The last revision that was restored from the backed-up cluster. Requires version 0.6.0 or later."
                     type: integer
                     format: int64
+                  newSecrets:
+                    description: "The Secrets whose CA or password is new, because the archive did not have it. A saved one that is put back leaves the list."
+                    type: array
+                    maxItems: 300
+                    items:
+                      type: string
                   finishedAt:
                     description: "When the operator saw the restore end, as Restored, Empty or Ignored."
                     type: string
@@ -6823,6 +6823,9 @@ spec:
                     default: ""
               clusterVersion:
                 description: "The highest cluster version that a node has reported, such as 0.8. The operator refuses a spec.version below it. Nodes before 0.8.0 report none."
+                type: string
+              defaults:
+                description: "The version whose defaults the cluster was founded with, and keeps: 0.9, or 0.1 for any earlier one."
                 type: string
               acceptors:
                 description: "The acceptors."

@@ -18,6 +18,9 @@ internal sealed class ClientTls(SecretFile? authorities = null, SecretFile? cert
     /// <summary>The name that the server's certificate must have instead of the host that is dialled.</summary>
     public string? ServerName { get; init; }
 
+    /// <summary>The URI that the certificate of a peer port must have. Such a certificate names no host.</summary>
+    public string? ServerUri { get; init; }
+
     public bool SkipsVerification { get; init; }
 
     /// <summary>The prefix of the options that error messages recommend.</summary>
@@ -128,7 +131,7 @@ internal sealed class ClientTls(SecretFile? authorities = null, SecretFile? cert
                 {
                     _ when SkipsVerification => null,
                     X509Certificate2 server when chain is not null => CheckChain(server, chain, current.Authorities)
-                        ?? CheckName(server, ServerName ?? ((SslStream)stream).TargetHostName),
+                        ?? (ServerUri is null ? CheckName(server, ServerName ?? ((SslStream)stream).TargetHostName) : CheckUri(server)),
                     _ => "it presents no certificate",
                 };
                 reportProblem(problem);
@@ -136,6 +139,9 @@ internal sealed class ClientTls(SecretFile? authorities = null, SecretFile? cert
             },
         };
     }
+
+    private string? CheckUri(X509Certificate2 server) =>
+        new CertificateFacts(server).Profile.Uris.Contains(ServerUri) ? null : $"its certificate lacks the URI {ServerUri}";
 
     // Without configured CAs, the handshake's own chain is used, which was built with the system's CAs.
     private string? CheckChain(X509Certificate2 leaf, X509Chain presented, X509Certificate2Collection? trusted)

@@ -60,6 +60,9 @@ internal sealed class TlsFolder
 
     public string WebPasswordFile => Path.Combine(Root, "web-password");
 
+    /// <summary>Exists from the creation of a stack's folder until a deployment has read the archive's CA and passwords.</summary>
+    public string ProvisionalFile => Path.Combine(Root, "provisional");
+
     public string WebPassword => SecretFile.Read("The password", WebPasswordFile).Text.TrimEnd('\n');
 
     public IReadOnlyList<string> NodeNames => NamesIn("nodes");
@@ -100,7 +103,8 @@ internal sealed class TlsFolder
     public ClientTls ConnectAs(string user, string? serverName = null) => CreateClientTls(User(user), serverName);
 
     /// <summary>TLS for peer ports with the operator's certificate.</summary>
-    public ClientTls ConnectAsOperator() => CreateClientTls(Operator, serverName: null);
+    /// <param name="serverUri">The node that must respond.</param>
+    public ClientTls ConnectAsOperator(string? serverUri = null) => CreateClientTls(Operator, serverName: null, serverUri);
 
     /// <summary>
     /// Issues the certificates that are missing, unusable or lack a requested name. Keeps all others, even unlisted ones.
@@ -133,6 +137,14 @@ internal sealed class TlsFolder
         var toIssue = ListMissing(request);
         SecretFile.WriteAll([.. toIssue.SelectMany(one => Issue(one.Pair, one.Profile, one.Pair.Authority.SignerFile, request.Lifetime))]);
         return [.. toIssue.Select(one => one.Pair)];
+    }
+
+    /// <summary>Creates the folder with nothing but <see cref="ProvisionalFile"/>.</summary>
+    /// <exception cref="CommandFailure">The folder has other files.</exception>
+    public void CreateProvisional()
+    {
+        using var directoryLock = Lock();
+        SecretFile.WriteAll((ProvisionalFile, "The next deployment may replace the clients' CA and the passwords with the archive's.\n"));
     }
 
     /// <summary>The pairs that <see cref="Ensure"/> would write.</summary>
@@ -181,8 +193,12 @@ internal sealed class TlsFolder
         && actual.CommonName == desired.CommonName
         && actual.Hosts.Concat(actual.Uris).ToHashSet().SetEquals(desired.Hosts.Concat(desired.Uris));
 
-    private static ClientTls CreateClientTls(PairFiles pair, string? serverName) =>
-        new(SecretFile.Read("the CA", pair.Authority.TrustFile), pair.ReadCertificate(), pair.ReadKey()) { ServerName = serverName };
+    private static ClientTls CreateClientTls(PairFiles pair, string? serverName, string? serverUri = null) =>
+        new(SecretFile.Read("the CA", pair.Authority.TrustFile), pair.ReadCertificate(), pair.ReadKey())
+        {
+            ServerName = serverName,
+            ServerUri = serverUri,
+        };
 
     private void CheckCluster(TlsRequest request)
     {

@@ -1,4 +1,5 @@
 using Paxos.Backup.Format;
+using Paxos.Backup.Secrets;
 using Paxos.Backup.Storage;
 
 namespace Paxos.Backup.Origins;
@@ -18,7 +19,8 @@ public static class EmptyArchive
     /// <exception cref="BackupException">The archive cannot be listed, or may be an unmounted mount point.</exception>
     public static bool IsEmpty(Archive archive, ArchiveLocation location, ulong clusterId)
     {
-        if (archive.List("").Any(name => IsContent(name, clusterId) && (archive.IsFolder || HasObject(archive, name))))
+        if (archive.List("").Any(name =>
+            IsContent(name, clusterId) && !HasOnlyCredentials(archive, name) && (archive.IsFolder || HasObject(archive, name))))
         {
             return false;
         }
@@ -44,6 +46,10 @@ public static class EmptyArchive
     // systems and file servers create them.
     private static bool IsContent(string name, ulong clusterId) =>
         name is not (['.', ..] or "lost+found/") && !name.StartsWith($"cluster-{clusterId:x16}", StringComparison.Ordinal);
+
+    // That cluster was lost before its first write.
+    private static bool HasOnlyCredentials(Archive archive, string name) =>
+        HistoryId.ParseFolder(name) is not null && archive.List(name).ToList() is [CredentialObjects.FolderName];
 
     // A versioned bucket of MinIO keeps listing a folder after all of its objects were deleted.
     private static bool HasObject(Archive archive, string name) =>

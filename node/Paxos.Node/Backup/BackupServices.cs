@@ -19,9 +19,13 @@ internal static class BackupServices
         services.AddHook<IHostMessageHandler, RestoreLoader>();
         services.AddHook<IStatusContributor, RestoreLoader>();
         services.AddSingleton<BackupsService>();
+        services.AddSingleton<CredentialsService>();
         return services;
     }
 
-    public static void MapBackup(this WebApplication app) =>
+    public static void MapBackup(this WebApplication app)
+    {
         app.MapGrpcService<BackupsService>().WithMetadata(new ServedPorts(PortServices.Peers | PortServices.Grpc));
+        app.MapGrpcService<CredentialsService>().WithMetadata(new ServedPorts(PortServices.Peers));
+    }
 }

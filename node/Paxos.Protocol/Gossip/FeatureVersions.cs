@@ -66,4 +66,13 @@ public static class FeatureVersions
 
     /// <summary>The options of a fence, and a feeder that promotes its cluster.</summary>
     internal static readonly Version Switchover = new(0, 7, 0);
+
+    /// <summary>Waiting with a blank store beside the archive's current history.</summary>
+    internal static readonly Version ArchiveCheck = new(0, 9, 0);
+
+    /// <summary>The applications' CA and passwords in the archive.</summary>
+    internal static readonly Version ArchivedCredentials = new(0, 9, 0);
+
+    /// <summary>A store's limit that follows from the learners' disks and memory, so that a new cluster needs no quota.</summary>
+    internal static readonly Version FittedDefaults = new(0, 9, 0);
 }

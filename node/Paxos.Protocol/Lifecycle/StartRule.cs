@@ -57,6 +57,7 @@ internal readonly record struct StartFacts(
 /// <summary>What a learner has its host read while the store is blank.</summary>
 public enum StartReading
 {
+    /// <summary>It has no archive, or its cluster copies a source.</summary>
     Nothing,
 
     /// <summary>Its own archive, which must have no current history.</summary>

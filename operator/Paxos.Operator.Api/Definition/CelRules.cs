@@ -116,7 +116,7 @@ public static class CelRules
             var limit = $"self.{role}.resources.limits.{resource}";
             var request = $"self.{role}.resources.requests.{resource}";
             yield return new("requests-limits", Spec, $"{path}.limits.{resource}",
-                $"!has({limit}) || quantity(string({limit})).compareTo(quantity(string({request}))) >= 0",
+                $"!has({limit}) || !has({request}) || quantity(string({limit})).compareTo(quantity(string({request}))) >= 0",
                 $"{path}.limits.{resource} must be at least {path}.requests.{resource}.",
                 limit, request);
         }
@@ -153,7 +153,7 @@ public static class CelRules
         {
             var hosts = $"self.placement.{field}";
             yield return new("hosts-count", Spec, $"spec.placement.{field}",
-                $"!has({hosts}) || size({hosts}) == 0 || size({hosts}) == self.{role}.replicas",
+                $"!has({hosts}) || size({hosts}) == 0 || !has(self.{role}.replicas) || size({hosts}) == self.{role}.replicas",
                 $"spec.placement.{field} must name one host for each node (spec.{role}.replicas), or none.",
                 $"size({hosts})", $"self.{role}.replicas");
         }

@@ -1,3 +1,4 @@
+using Paxos.Operator.Api.Nodes;
 using Paxos.Operator.Api.Schema;
 using Paxos.Operator.Api.Validation;
 
@@ -12,6 +13,11 @@ internal static class LayoutCelRules
     private const string IsCombined = "(has(self.layout) && self.layout == 'Combined')";
     private const string NewLayout = "(has(self.layout) ? self.layout : 'Separate')";
     private const string OldLayout = "(has(oldSelf.layout) ? oldSelf.layout : 'Separate')";
+
+    /// <summary>As <see cref="NodeNames.CountOf"/>.</summary>
+    private const string Learners = "(has(self.learners.replicas) ? self.learners.replicas : "
+        + "has(self.placement.learnerNodes) && size(self.placement.learnerNodes) > 0 ? size(self.placement.learnerNodes) : "
+        + "self.acceptors.replicas < 5 ? 2 : (self.acceptors.replicas + 1) / 2)";
 
     public static IEnumerable<CelRule> All =>
     [
@@ -44,17 +50,20 @@ internal static class LayoutCelRules
 
     /// <summary>The CEL expression for the total number of nodes.</summary>
     public static string NodeCount =>
-        $"(self.acceptors.replicas + ({IsCombined} ? 0 : self.proposers.replicas + self.learners.replicas + self.clients.replicas))";
+        $"(self.acceptors.replicas + ({IsCombined} ? 0 : self.proposers.replicas + {Learners} + self.clients.replicas))";
 
     /// <summary>The CEL expression for the number of nodes that have a role.</summary>
-    public static string CountOf(string role) => $"({IsCombined} ? self.acceptors.replicas : self.{role}s.replicas)";
+    public static string CountOf(string role) =>
+        $"({IsCombined} ? self.acceptors.replicas : {(role == NodeNames.Learner ? Learners : $"self.{role}s.replicas")})";
 
     /// <summary>
     /// The CEL expression that a field still has its default. The API server fills in defaults, so that is how an omitted field looks.
     /// </summary>
-    private static string HasDefault((string Path, FieldSchema Field) leaf) => leaf.Field.Default switch
+    private static string HasDefault((string Path, FieldSchema Field) leaf) => LayoutRules.StoredDefaultOf(leaf) switch
     {
         null => $"!has(self.{leaf.Path})",
+        int number when leaf.Field.Default is null => $"(!has(self.{leaf.Path}) || self.{leaf.Path} == {number})",
+        Quantity amount when leaf.Field.Default is null => $"(!has(self.{leaf.Path}) || self.{leaf.Path} == '{amount}')",
         int number => $"self.{leaf.Path} == {number}",
         Quantity or Enum => $"self.{leaf.Path} == '{leaf.Field.Default}'",
         _ => $"(!has(self.{leaf.Path}) || size(self.{leaf.Path}) == 0)",

@@ -27,6 +27,13 @@ public static partial class NodeArchive
     /// <summary>The mount path of a PersistentVolumeClaim that holds a backup archive.</summary>
     public static string FolderOf(VolumeSpec volume) => $"/archives/{volume.ClaimName}";
 
+    /// <summary>Whether the learners are to keep the applications' CA and passwords in the archive.</summary>
+    internal static bool SavesCredentials(ClusterSpec spec) => spec.Backup?.EncryptionSecret is not null && KnowsCredentials(spec);
+
+    /// <summary>Whether the learners may find a CA and passwords in an archive.</summary>
+    internal static bool ReadsCredentials(ClusterSpec spec) =>
+        (spec.Bootstrap?.FromBackup.EncryptionSecret ?? spec.Backup?.EncryptionSecret) is not null && KnowsCredentials(spec);
+
     public static IReadOnlyList<NodeSecret> SecretsOf(ClusterSpec spec)
     {
         var backup = spec.Backup;
@@ -62,6 +69,9 @@ public static partial class NodeArchive
 
     /// <summary>Returns the archive and the recovery target of a restore, in the format of the node's setting.</summary>
     public static string SourceOf(FromBackupSpec from) => $"{UrlOf(from.Destination)}#{RecoveryTargetOf(from)}".TrimEnd('#');
+
+    private static bool KnowsCredentials(ClusterSpec spec) =>
+        spec.Tls.IsEnabled && NodeVersion.IsAtLeast(spec.Version, NodeVersion.ArchivedCredentials);
 
     private static string UrlOf(DestinationSpec destination) => destination.S3 is { } s3
         ? $"s3://{s3.Bucket}/{s3.Prefix}?{OptionsOf(s3)}".TrimEnd('?')

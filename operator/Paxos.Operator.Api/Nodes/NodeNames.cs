@@ -43,7 +43,8 @@ public static partial class NodeNames
     {
         Proposer => spec.Proposers.Replicas,
         Acceptor => spec.Acceptors.Replicas,
-        Learner => spec.Learners.Replicas,
+        Learner => spec.Learners.Replicas
+            ?? (spec.Placement.LearnerNodes is [_, ..] hosts ? hosts.Count : ClusterDefaults.CopiesFor(spec)),
         Client => spec.Clients.Replicas,
         _ => throw new UnreachableException($"Unknown role '{role}'."),
     };

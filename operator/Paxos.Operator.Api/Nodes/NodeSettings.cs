@@ -9,9 +9,6 @@ public static class NodeSettings
 {
     private const string TrimCopies = "trim-copies";
 
-    /// <summary>The default of the setting, unless there are fewer learners.</summary>
-    private const int TrimCopiesDefault = 2;
-
     /// <summary>
     /// Returns every setting with its value, in the schema's order. Defaults are included, so that a later version of the node with other
     /// defaults does not change the cluster. Settings that nodes of the resource's version do not know are left out, because such a node
@@ -55,7 +52,7 @@ public static class NodeSettings
 
     /// <summary>Returns how many learners must have a snapshot that covers a log entry before the acceptors may trim it.</summary>
     public static int TrimCopiesOf(ClusterSpec spec) =>
-        spec.Consensus.TrimCopies ?? Math.Min(TrimCopiesDefault, NodeNames.CountOf(spec, NodeNames.Learner));
+        spec.Consensus.TrimCopies ?? Math.Min(ClusterDefaults.CopiesFor(spec), NodeNames.CountOf(spec, NodeNames.Learner));
 
     /// <summary>
     /// Returns the names that these proposers may have after moves. In the Combined layout a node's successor has another name with the
@@ -73,5 +70,7 @@ public static class NodeSettings
         _ => string.Format(CultureInfo.InvariantCulture, "{0}", value),
     };
 
-    private static int? ComputedDefault(string setting, PaxosCluster cluster) => setting == TrimCopies ? TrimCopiesOf(cluster.Spec) : null;
+    // The node's own number follows the acceptors and learners, so scaling restarts nobody. But it cannot know that there is one learner.
+    private static int? ComputedDefault(string setting, PaxosCluster cluster) =>
+        setting == TrimCopies && TrimCopiesOf(cluster.Spec) == 1 ? 1 : null;
 }

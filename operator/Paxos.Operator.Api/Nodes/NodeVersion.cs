@@ -52,6 +52,15 @@ public static partial class NodeVersion
     /// <summary>Root's first password from a file, and learners that prefer a source to a restore.</summary>
     internal static readonly string Modes = FeatureVersions.Modes.ToString();
 
+    /// <summary>A blank learner without a source waits beside its archive's current history.</summary>
+    internal static readonly string ArchiveCheck = FeatureVersions.ArchiveCheck.ToString();
+
+    /// <summary>Learners keep the applications' CA and passwords in the archive.</summary>
+    internal static readonly string ArchivedCredentials = FeatureVersions.ArchivedCredentials.ToString();
+
+    /// <summary>A cluster that is founded with it gets the defaults of <see cref="ClusterDefaults"/>.</summary>
+    internal static readonly string FittedDefaults = FeatureVersions.FittedDefaults.ToString();
+
     /// <summary>Whether nodes of this version can change their acceptors.</summary>
     public static bool CanReconfigure(string version) => IsAtLeast(version, Reconfiguration);
 

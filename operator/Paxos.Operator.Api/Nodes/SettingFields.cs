@@ -33,11 +33,16 @@ internal static partial class SettingFields
         })
         .ToFrozenDictionary(pair => pair.Key, pair => $"spec.{pair.Value}");
 
-    public static string Translate(string text, ClusterSpec spec) => Setting().Replace(text, match => match.Groups["name"].Value switch
-    {
-        "memory-mebibytes" => NodeMemory.FieldOf(NodeNames.PodRoleOf(spec, NodeNames.Learner)),
-        var name => FieldsBySetting.GetValueOrDefault(name, match.Value),
-    });
+    public static string Translate(string text, ClusterSpec spec) =>
+        Setting().Replace(BothForms().Replace(text, "${fields}"), match => match.Groups["name"].Value switch
+        {
+            "memory-mebibytes" => NodeMemory.FieldOf(NodeNames.PodRoleOf(spec, NodeNames.Learner)),
+            var name => FieldsBySetting.GetValueOrDefault(name, match.Value),
+        });
+
+    // Advice for a setting and its value, followed by the same for the resource.
+    [GeneratedRegex(@"[a-z-]+ to \S+ on every learner \(in a PaxosCluster: (?<fields>[^)]+)\)")]
+    private static partial Regex BothForms();
 
     // A whole word with hyphens, but not a part of a path, an object's name in a command, or an option of paxosctl.
     [GeneratedRegex(@"(?<=^|[ (])(?<!Secret |-n )(--(?=memory-))?(?<name>[a-z]+(-[a-z]+)+)(?![-/\w])( \(\w+ in a PaxosCluster\))?")]

@@ -25,7 +25,7 @@ public sealed record BackupStatus
     public DateTimeOffset? SuspendedSince { get; init; }
 }
 
-/// <summary>The outcome of <c>spec.bootstrap</c>. It does not change once it is final.</summary>
+/// <summary>The outcome of <c>spec.bootstrap</c>. Once it is final, only <see cref="NewSecrets"/> changes.</summary>
 public sealed record RestoreStatus
 {
     /// <summary>The disks are older than <c>spec.bootstrap</c>, and it is not known yet whether the store has data.</summary>
@@ -50,6 +50,11 @@ public sealed record RestoreStatus
 
     [Field("The last revision that was restored from the backed-up cluster. Requires version 0.6.0 or later.")]
     public long? Revision { get; init; }
+
+    [Field(
+        "The Secrets whose CA or password is new, because the archive did not have it. A saved one that is put back leaves the list.",
+        ItemsMax = 300)]
+    public IReadOnlyList<string>? NewSecrets { get; init; }
 
     [Field("When the operator saw the restore end, as Restored, Empty or Ignored.")]
     public DateTimeOffset? FinishedAt { get; init; }

@@ -5,9 +5,9 @@ namespace Paxos.Operator.Api.Resource;
 
 /// <summary>
 /// The status of a PaxosCluster. Each reconciliation rebuilds it from the nodes and from Kubernetes. Only these values carry over: those
-/// that are written once (<see cref="ClusterId"/>, <see cref="Initialized"/>, <see cref="Restore"/>), the last known <see cref="Backup"/>
-/// and <see cref="Replica"/>, the highest <see cref="ClusterVersion"/>, the conditions' transition times, <see cref="FailingSince"/>,
-/// <see cref="MemberStatus.SilentSince"/> and <see cref="MemberStatus.UnreadySince"/>.
+/// that are written once (<see cref="ClusterId"/>, <see cref="Initialized"/>, <see cref="Defaults"/>, <see cref="Restore"/>), the last
+/// known <see cref="Backup"/> and <see cref="Replica"/>, the highest <see cref="ClusterVersion"/>, the conditions' transition times,
+/// <see cref="FailingSince"/>, <see cref="MemberStatus.SilentSince"/> and <see cref="MemberStatus.UnreadySince"/>.
 /// </summary>
 public sealed record ClusterStatus
 {
@@ -54,6 +54,9 @@ public sealed record ClusterStatus
     [Field("The highest cluster version that a node has reported, such as 0.8. The operator refuses a spec.version below it. Nodes "
         + "before 0.8.0 report none.")]
     public string? ClusterVersion { get; init; }
+
+    [Field("The version whose defaults the cluster was founded with, and keeps: 0.9, or 0.1 for any earlier one.")]
+    public string? Defaults { get; init; }
 
     [Field("The acceptors.")]
     public AcceptorsStatus? Acceptors { get; init; }

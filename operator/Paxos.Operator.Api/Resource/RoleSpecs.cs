@@ -70,9 +70,12 @@ public enum DataLossPolicy
 
 public sealed record LearnersSpec : RoleSpec
 {
-    [Field("The number of learners. More learners serve more reads, but the leader sends every write to each of "
-        + "them.", Minimum = 1, Maximum = 32)]
-    public int Replicas { get; init; } = 2;
+    [Field(
+        "The number of learners. Defaults to one more than the acceptors that may fail, and at least 2. More learners serve more reads, "
+            + "but the leader sends every write to each of them.",
+        Minimum = 1,
+        Maximum = 32)]
+    public int? Replicas { get; init; }
 
     [Field("Each learner's volume, which holds its log and snapshots. A lost volume is rebuilt from the other learners.")]
     public LearnerStorageSpec Storage { get; init; } = new();
@@ -218,7 +221,7 @@ public sealed record ResourcesSpec
     [Field("The node's resource requests.")]
     public ResourceRequests Requests { get; init; } = new();
 
-    [Field("The node's resource limits. Without them, a node can use all of its host's resources.")]
+    [Field("The node's resource limits.")]
     public ResourceLimits Limits { get; init; } = new();
 }
 
@@ -227,8 +230,8 @@ public sealed record ResourceRequests
     [Field("The amount of CPU.", Unit = "cores")]
     public Quantity Cpu { get; init; } = Quantity.Parse("100m");
 
-    [Field("The amount of memory.", Unit = "bytes")]
-    public Quantity Memory { get; init; } = Quantity.Parse("128Mi");
+    [Field("The amount of memory. Defaults to the limit for a learner or a combined node, and to half of it for others.", Unit = "bytes")]
+    public Quantity? Memory { get; init; }
 }
 
 public sealed record ResourceLimits
@@ -238,7 +241,8 @@ public sealed record ResourceLimits
 
     [Field(
         "The memory limit, by which the node sizes its buffers and caches. A learner can hold keys and small values (at most 256 bytes "
-        + "each) up to about a third of this limit.",
+        + "each) up to about a third of this limit. Defaults to 1Gi for a learner or a combined node and to 512Mi for others, or to a "
+        + "larger request.",
         Unit = "bytes")]
     public Quantity? Memory { get; init; }
 }

@@ -46,13 +46,13 @@ public sealed record ConsensusSpec
     public int SnapshotMebibytes { get; init; } = 64;
 
     [Field(
-        "The store size at which the NOSPACE alarm blocks further growth; 0 for no quota. The effective limit is at most about a third of "
-            + "a learner's memory.",
+        "The store size at which the NOSPACE alarm blocks further growth; 0 for no quota. Defaults to what the learners' disks and memory "
+            + "hold, and at most 2048.",
         Unit = "MiB",
         Minimum = 0,
         Maximum = 1_048_576)]
     [NodeSetting("quota-mebibytes")]
-    public int QuotaMebibytes { get; init; } = 2_048;
+    public int? QuotaMebibytes { get; init; }
 
     [Field(
         "Compacts the oldest revisions before the store reaches its quota. If false, they are kept and the NOSPACE alarm blocks writes.")]
@@ -73,8 +73,8 @@ public sealed record ConsensusSpec
     public string AutoCompactionRetention { get; init; } = "1h";
 
     [Field(
-        "How many learners must have a log entry in a durable snapshot before acceptors trim it. Defaults to 2, or to 1 with a single "
-            + "learner.",
+        "How many learners must have a log entry in a durable snapshot before acceptors trim it. Defaults to one more than the "
+            + "acceptors that may fail and at least 2, or to all learners if there are fewer.",
         Minimum = 1,
         Maximum = 8)]
     [NodeSetting("trim-copies")]

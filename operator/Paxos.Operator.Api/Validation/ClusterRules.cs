@@ -173,9 +173,9 @@ public static class ClusterRules
             CheckAmount(path, "memory", role.Resources.Requests.Memory, role.Resources.Limits.Memory);
         }
 
-        void CheckAmount(string path, string resource, Quantity request, Quantity? limit)
+        void CheckAmount(string path, string resource, Quantity? request, Quantity? limit)
         {
-            if (limit is not null && limit.Value < request.Value)
+            if (request is not null && limit?.Value < request.Value)
             {
                 findings.AddError(
                     "requests-limits",
@@ -200,10 +200,11 @@ public static class ClusterRules
 
     private static void CheckQuota(PaxosCluster cluster, FindingList findings)
     {
-        var quota = cluster.Spec.Consensus.QuotaMebibytes;
-
-        var field = NodeMemory.FieldOf(NodeNames.PodRoleOf(cluster.Spec, NodeNames.Learner));
-        if (NodeNames.SpecOf(cluster.Spec, NodeNames.Learner).Resources.Limits.Memory is not { } limit)
+        // A file does not say whether its cluster has the default limit.
+        var spec = cluster.Spec;
+        var field = NodeMemory.FieldOf(NodeNames.PodRoleOf(spec, NodeNames.Learner));
+        if (ClusterDefaults.Apply(cluster).Spec.Consensus.QuotaMebibytes is not { } quota
+            || NodeNames.SpecOf(spec, NodeNames.Learner).Resources.Limits.Memory is not { } limit)
         {
             return;
         }

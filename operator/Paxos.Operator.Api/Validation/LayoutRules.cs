@@ -12,7 +12,7 @@ public static class LayoutRules
 {
     /// <summary>Why the layout is fixed, and what to do instead.</summary>
     public const string ChangeRule = "spec.layout cannot be changed. Create a cluster with another name in the new layout, and restore a "
-        + "backup into it with spec.bootstrap.fromBackup or paxosctl snapshot restore.";
+        + "backup into it with spec.bootstrap.fromBackup.";
 
     internal const string ReplicasRule = "spec.acceptors.replicas must be 1, 3 or 5 when spec.layout is Combined.";
 
@@ -52,7 +52,7 @@ public static class LayoutRules
 
         foreach (var (path, instead) in UnusedFields)
         {
-            if (LeavesOf(path).FirstOrDefault(leaf => IsSet(leaf.Field, ValueAt(spec, leaf.Path))).Path is { } setPath)
+            if (LeavesOf(path).FirstOrDefault(leaf => IsSet(leaf, ValueAt(spec, leaf.Path))).Path is { } setPath)
             {
                 findings.AddError("layout-fields", $"spec.{path}", $"{DescribeUnused(path, instead)} Found spec.{setPath}.");
             }
@@ -63,13 +63,21 @@ public static class LayoutRules
     internal static IEnumerable<(string Path, FieldSchema Field)> LeavesOf(string path) =>
         ObjectSchema.Of(typeof(ClusterSpec)).Leaves().Where(leaf => $"{leaf.Path}.".StartsWith($"{path}.", StringComparison.Ordinal));
 
+    /// <summary>What an API server may have filled in, also by an earlier definition whose resources it still stores.</summary>
+    internal static object? StoredDefaultOf((string Path, FieldSchema Field) leaf) => leaf.Path switch
+    {
+        "learners.replicas" => ClusterDefaults.FixedLearners,
+        _ when leaf.Path.EndsWith(".requests.memory", StringComparison.Ordinal) => ClusterDefaults.FixedRequest,
+        _ => leaf.Field.Default,
+    };
+
     private static object? ValueAt(ClusterSpec spec, string path) =>
         path.Split('.').Aggregate<string, object?>(spec, (owner, name) => ObjectSchema.Of(owner!.GetType()).Find(name)!.ValueIn(owner));
 
-    private static bool IsSet(FieldSchema field, object? value) => value switch
+    private static bool IsSet((string Path, FieldSchema Field) leaf, object? value) => value switch
     {
         IReadOnlyList<string> list => list.Count > 0,
         IReadOnlyDictionary<string, string> map => map.Count > 0,
-        _ => !Equals(value, field.Default),
+        _ => value is not null && !Equals(value, StoredDefaultOf(leaf)),
     };
 }

@@ -18,7 +18,8 @@ internal static class PlacementRules
     public static void Check(ClusterSpec spec, FindingList findings)
     {
         CheckCount(Acceptors, spec.Placement.AcceptorNodes, "spec.acceptors.replicas", spec.Acceptors.Replicas, findings);
-        CheckCount(Learners, spec.Placement.LearnerNodes, "spec.learners.replicas", spec.Learners.Replicas, findings);
+        var learners = spec.Learners.Replicas ?? spec.Placement.LearnerNodes.Count;
+        CheckCount(Learners, spec.Placement.LearnerNodes, "spec.learners.replicas", learners, findings);
         CheckPreferredLeaders(spec, findings);
         var repeated = spec.Placement.AcceptorNodes.GroupBy(host => host, StringComparer.Ordinal).Where(group => group.Count() > 1);
         foreach (var host in repeated.Select(group => group.Key))

@@ -232,6 +232,21 @@ public static class Reasons
     /// <summary>The client CA, or a user's Secret, is copied for the applications of a cluster in <c>spec.inheritFrom</c>.</summary>
     internal const string CredentialsInherited = nameof(CredentialsInherited);
 
+    /// <summary>The client CA is taken from the archive.</summary>
+    internal const string CredentialsRestored = nameof(CredentialsRestored);
+
+    /// <summary>A new cluster waits for the CA and the passwords that its archive may have.</summary>
+    internal const string CredentialsPending = nameof(CredentialsPending);
+
+    /// <summary>A restored cluster has a CA or passwords that its applications lack.</summary>
+    internal const string CredentialsNew = nameof(CredentialsNew);
+
+    /// <summary>The archive lacks the present CA or passwords.</summary>
+    internal const string CredentialsNotArchived = nameof(CredentialsNotArchived);
+
+    /// <summary>A cluster with empty disks does not start until its owner says how.</summary>
+    internal const string StartRefused = nameof(StartRefused);
+
     /// <summary>A cluster or a CA whose applications this cluster should take over does not exist.</summary>
     internal const string InheritanceIncomplete = nameof(InheritanceIncomplete);
 

@@ -8,7 +8,11 @@ namespace Paxos.Operator.Planning.Actions;
 /// Writes a complete Secret. The planner is deterministic, so it only describes new keys and passwords; they are generated later.
 /// </summary>
 public sealed record WriteSecret(V1ObjectMeta Metadata, IReadOnlyList<SecretPart> Parts, string Reason)
-    : PlannedAction(Reason, $"Secret/{Metadata.Name}");
+    : PlannedAction(Reason, $"Secret/{Metadata.Name}")
+{
+    /// <summary>The resource's uid, if the generated value is to be marked as fresh for it.</summary>
+    internal string? FreshFor { get; init; }
+}
 
 /// <summary>
 /// One entry or key pair of a planned Secret. <c>SecretIssuer</c> generates the values of the <c>New…</c> kinds when the plan is executed.

@@ -1,4 +1,5 @@
 using System.Globalization;
+using Paxos.Node.Protos;
 using Paxos.Operator.Api;
 using Paxos.Operator.Api.Certificates;
 using Paxos.Operator.Planning.Actions;
@@ -18,7 +19,8 @@ namespace Paxos.Operator.Planning.Issuing;
 /// </remarks>
 internal sealed class Authority
 {
-    private const string NextPairName = "next";
+    public const string NextPairName = "next";
+
     private const string PreviousKey = "previous.crt";
     private const string PreviousUntilKey = "previous-until";
     private const string RequestKey = "request";
@@ -54,9 +56,13 @@ internal sealed class Authority
 
     public StoredPair? Next { get; }
 
-    /// <summary>Whether a certificate is from a CA that an inherited one has replaced, without a rotation or its grace period.</summary>
-    public bool HasReplacedIssuerOf(StoredPair pair) =>
-        !isForNodes && InheritedSecrets.Find(view, name) is not null && !pair.Issuers.Any(Certificates.Has);
+    /// <summary>
+    /// Whether a certificate is from a CA that was replaced by one that applications have already, and so needs no grace period: an
+    /// inherited one, or an older one, which is restored or put back.
+    /// </summary>
+    public bool HasReplacedIssuerOf(StoredPair pair) => !isForNodes && Current is not null && !pair.Issuers.Any(Certificates.Has)
+        && (InheritedSecrets.Find(view, name) is not null || view.HasProvisionalCredentials
+            || pair.Issuers.All(issuer => Current.Facts.Validity.NotBefore <= issuer.Validity.NotBefore));
 
     /// <summary>
     /// The CA certificates that nodes must trust. If the CA's Secret was lost, its certificate is still in the trust bundle.
@@ -112,8 +118,34 @@ internal sealed class Authority
             return null;
         }
 
+        if (!isForNodes && ArchivedSecrets.FindFor(view, name) is { } archived)
+        {
+            // On Swarm the owner ends the trust in a former CA. Here it lasts as long as after a rotation.
+            var until = archived.PreviousUntil > 0
+                ? DateTimeOffset.FromUnixTimeSeconds(archived.PreviousUntil)
+                : view.Now + CertificateTimes.LifetimeOf(view.Cluster);
+            writes.Ensure(name, Reasons.CredentialsRestored,
+            [
+                .. KnownText.Of(StoredSecret.MainPair, new CertificatePair(archived.Authority.Certificate, archived.Authority.Key)),
+                .. KnownText.Of(NextPairName, archived.NextAuthority is { } next ? new CertificatePair(next.Certificate, next.Key) : null),
+                new KnownText(RequestKey, request.For(Audience)),
+                new KnownText(PreviousKey, archived.PreviousAuthorities),
+                new KnownText(PreviousUntilKey, archived.PreviousAuthorities.Length > 0 ? CertificateTimes.Format(until) : ""),
+            ]);
+            return null;
+        }
+
         return PlanRotation(writes);
     }
+
+    /// <summary>Returns the CA and the state of its rotation for the archive; null while it is lost.</summary>
+    public ClusterCredentials? ToCredentials() => Current is null ? null : new()
+    {
+        Authority = new() { Certificate = Current.Pair.Certificate, Key = Current.Pair.Key },
+        NextAuthority = Next is null ? null : new() { Certificate = Next.Pair.Certificate, Key = Next.Pair.Key },
+        PreviousAuthorities = Previous.ToBundle(),
+        PreviousUntil = PreviousUntil?.ToUnixTimeSeconds() ?? 0,
+    };
 
     private CertificateState? PlanRotation(SecretWrites writes)
     {

@@ -1,3 +1,4 @@
+using k8s.Models;
 using Paxos.Operator.Api;
 using Paxos.Operator.Api.Resource;
 using Paxos.Operator.Planning.Actions;
@@ -28,22 +29,58 @@ internal sealed class SecretWrites(ClusterView view, PlanBuilder plan)
             || !parts.All(part => part is KnownText known && (existing.Text(known.Name) ?? "") == known.Text))
         {
             var metadata = IsRetained(name) ? ObjectMetadata.Unowned(view.Cluster, name) : ObjectMetadata.Owned(view.Cluster, name);
-            plan.Actions.Add(new WriteSecret(metadata, parts, reason));
+            plan.Actions.Add(WithMarks(new WriteSecret(metadata, parts, reason), existing));
+        }
+    }
+
+    /// <summary>Writes the nodes' CA as it is, but without <see cref="FreshSecrets.ProvisionalAnnotation"/>.</summary>
+    public void EndProvisional()
+    {
+        var name = view.Observed.Secrets.Names.NodesAuthority;
+        if (view.Observed.Secrets.Own(name) is { } secret)
+        {
+            var parts = secret.Secret.Data.Keys.Order(StringComparer.Ordinal).Select(key => new KnownText(key, secret.Text(key) ?? ""));
+            plan.Actions.Add(new WriteSecret(ObjectMetadata.Owned(view.Cluster, name), [.. parts], Reasons.ObjectChanged));
         }
     }
 
     public void EnsurePassword(string name, string user) =>
         Ensure(name, Reasons.PasswordCreated, [new KnownText(ClusterSecrets.UserNameKey, user), KeepOrCreatePassword(name)]);
 
-    /// <summary>Keeps the password that the Secret has, whoever has set it, unless one is inherited.</summary>
+    /// <summary>Keeps the password that the Secret has, whoever has set it, unless one is inherited or restored.</summary>
     public SecretPart KeepOrCreatePassword(string name)
     {
         var existing = view.Observed.Secrets.Own(name);
         var kept = existing?.Password() is null ? null : existing.Text(ClusterSecrets.PasswordKey);
-        return (InheritedSecrets.FindPassword(view, name) ?? kept) is { } password
+        return (InheritedSecrets.FindPassword(view, name) ?? ArchivedSecrets.FindPassword(view, name) ?? kept) is { } password
             ? new KnownText(ClusterSecrets.PasswordKey, password)
             : new NewPassword(ClusterSecrets.PasswordKey);
     }
+
+    // Server-side apply removes the annotations that a write does not repeat.
+    private WriteSecret WithMarks(WriteSecret write, StoredSecret? existing)
+    {
+        if (write.Metadata.Name == view.Observed.Secrets.Names.NodesAuthority && view.HasProvisionalCredentials)
+        {
+            Annotate(FreshSecrets.ProvisionalAnnotation, view.Cluster.Metadata.Uid);
+        }
+        else if (view.HasProvisionalCredentials && IsGenerated(write.Parts))
+        {
+            return write with { FreshFor = view.Cluster.Metadata.Uid };
+        }
+        else if (FreshSecrets.IsFresh(view.Cluster, existing))
+        {
+            Annotate(FreshSecrets.GeneratedAnnotation, existing!.Secret.GetAnnotation(FreshSecrets.GeneratedAnnotation));
+        }
+
+        return write;
+
+        void Annotate(string name, string value) => (write.Metadata.Annotations ??= new Dictionary<string, string>())[name] = value;
+    }
+
+    // The successor of a CA that stays does not make its Secret a fresh one.
+    private static bool IsGenerated(IReadOnlyList<SecretPart> parts) => parts.Any(part => part is NewPassword)
+        || (parts.Any(part => part is NewAuthority) && parts.All(part => part.Name != ClusterSecrets.PrivateKeyKey));
 
     private bool IsOwned(StoredSecret secret) =>
         secret.Secret.Metadata.OwnerReferences?.Any(it => it.Uid == view.Cluster.Metadata.Uid) == true;

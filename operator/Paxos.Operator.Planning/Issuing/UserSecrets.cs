@@ -60,6 +60,17 @@ internal sealed class UserSecrets(ClusterView view, Authority clients, PlanBuild
             .. user.Certificate ? CertificateOf(user, name, signer) : [],
             .. user.HasPassword ? PasswordOf(user, name) : [],
         ];
+
+        // An application may read its Secret only once, so it must never see what the archive's credentials will replace.
+        var hasFreshCa = FreshSecrets.IsFresh(view.Cluster, secrets.Own(secrets.Names.ClientsAuthority));
+        var isFinal = ArchivedSecrets.IsRead(view)
+            ? view.Observed.Credentials?.Found is null || (!hasFreshCa && secrets.Trusted(ClusterSecrets.AuthorityKey).Has(signer.Facts))
+            : !hasFreshCa && !parts.Any(part => part is NewPassword);
+        if (view.HasProvisionalCredentials && !isFinal)
+        {
+            return;
+        }
+
         var keepsCredentials = secrets.Own(name) is not null && parts.All(part => part is KnownText);
         var creation = user.Certificate ? Reasons.CertificateIssued : Reasons.PasswordCreated;
         writes.Ensure(name, keepsCredentials ? Reasons.ObjectChanged : creation, parts);

@@ -76,7 +76,7 @@ internal sealed class WorkloadSecret
         foreach (var desired in Desired)
         {
             var authority = desired.IsForPeers ? nodes : clients;
-            var isUrgent = MustReplaceNow(desired);
+            var isUrgent = MustReplaceNow(desired) || IsFromReplacedCa(desired, authority);
             var replacement = isUrgent || mayRenew ? FindReplacement(desired, authority, isUrgent) : null;
             parts.AddRange(replacement ?? KnownText.Of(desired.Name, Current(desired)));
             isChanged |= replacement is not null;
@@ -114,6 +114,10 @@ internal sealed class WorkloadSecret
         || (pair.Issuers.Count > 0 && pair.Issuers.All(issuer => view.Now >= issuer.Validity.NotAfter))
         || (desired.Source is not null && Nodes.Any(node => node.Report?.Tls?.Find(desired.IsForPeers)?.Refused is not null));
 
+    // Applications cannot connect until the nodes show a certificate of the CA that they have.
+    private bool IsFromReplacedCa(DesiredPair desired, Authority authority) =>
+        desired.Source is null && !HasProvidedServer && view.Cluster.Spec.Tls.IsEnabled && authority.HasReplacedIssuerOf(Current(desired)!);
+
     private IReadOnlyList<SecretPart>? CopyFromSource(DesiredPair desired, Authority authority)
     {
         if (Provided(desired) is not { } provided
@@ -140,7 +144,7 @@ internal sealed class WorkloadSecret
         // are then reissued only because of their age.
         var pair = Current(desired)!;
         return view.Now >= pair.Facts.Validity.At(CertificateTimes.Renewal) || (view.Cluster.Spec.Tls.IsEnabled
-            && (!pair.Facts.Profile.Hosts.SequenceEqual(desired.Profile.Hosts) || authority.HasReplacedIssuerOf(pair)
+            && (!pair.Facts.Profile.Hosts.SequenceEqual(desired.Profile.Hosts)
                 || (!pair.Issuers.Has(signer.Facts) && (HasProvidedServer || authority.GracePeriodEnd(signer) is null))));
     }
 }

@@ -1,6 +1,7 @@
 using System.Globalization;
 using k8s.Models;
 using Paxos.Operator.Api;
+using Paxos.Operator.Api.Nodes;
 using Paxos.Operator.Api.Resource;
 
 namespace Paxos.Operator.Planning.Objects;
@@ -40,6 +41,11 @@ internal static class Claims
         if (cluster.Spec.IsCombined)
         {
             metadata.Annotations[ObjectMetadata.LayoutAnnotation] = nameof(NodeLayout.Combined);
+        }
+
+        if (cluster.Status.Defaults is { } defaults and not ClusterDefaults.Fixed)
+        {
+            metadata.Annotations[ClusterDefaults.Mark] = defaults;
         }
 
         // The epoch counts membership changes. After the first one, the claim also records the current membership.

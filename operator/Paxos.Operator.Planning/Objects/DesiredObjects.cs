@@ -39,6 +39,7 @@ public static class DesiredObjects
     internal static IReadOnlyList<IKubernetesObject<V1ObjectMeta>> Build(
         PaxosCluster cluster, string? clusterId, int? learners, AcceptorLayout? layout, TlsStage? tls, string? operatorNamespace)
     {
+        cluster = ClusterDefaults.Apply(cluster);
         layout ??= AcceptorLayout.ForNew(cluster);
         var stage = tls ?? (cluster.Spec.Tls.IsEnabled ? TlsStage.Enabled : TlsStage.None);
         var objects = new List<IKubernetesObject<V1ObjectMeta>>(ServiceAccounts.Build(cluster));

@@ -3,6 +3,7 @@ using k8s.Models;
 using Paxos.Operator.Api;
 using Paxos.Operator.Api.Nodes;
 using Paxos.Operator.Api.Resource;
+using Paxos.Operator.Planning.Issuing;
 using Paxos.Operator.Planning.Objects;
 
 namespace Paxos.Operator.Planning.Observing;
@@ -19,6 +20,7 @@ public sealed partial class ClusterView
 {
     public ClusterView(PaxosCluster cluster, ObservedState observed, DateTimeOffset now)
     {
+        cluster = RecordedDefaults.Apply(cluster, observed);
         Recovery = RecoveryProgress.Follow(cluster, observed);
         cluster = Recovery?.WithoutFormerStatus(cluster) ?? cluster;
         Cluster = cluster;
@@ -30,7 +32,11 @@ public sealed partial class ClusterView
         TlsStage = TlsMove.Decide(cluster, observed);
         Restore = RestoreProgress.Follow(cluster, observed, isFormed: cluster.Status.Initialized == true || ClusterIds.Count > 0, now);
         ArchiveSuspendedSince = ArchiveSuspension.Decide(cluster, observed, now);
-        var status = cluster.Status with { Restore = Restore, Backup = new() { SuspendedSince = ArchiveSuspendedSince } };
+        HasProvisionalCredentials = FreshSecrets.AreProvisional(cluster, observed.Secrets);
+
+        // New pods keep the restore source until its credentials are read.
+        var restore = HasProvisionalCredentials ? null : Restore;
+        var status = cluster.Status with { Restore = restore, Backup = new() { SuspendedSince = ArchiveSuspendedSince } };
 
         // For pods, authentication means only that they create root.
         PodsCreateRoot = RootSecretMount.IsWanted(cluster, observed);
@@ -68,6 +74,9 @@ public sealed partial class ClusterView
     internal AcceptorMembership Membership { get; }
 
     internal RestoreStatus? Restore { get; }
+
+    /// <summary>Whether an archive's CA and passwords may still replace those of the Secrets.</summary>
+    internal bool HasProvisionalCredentials { get; }
 
     /// <summary>The newest recovery from a lost majority that has begun; null if none has.</summary>
     internal RecoveryRecord? Recovery { get; }

@@ -77,6 +77,13 @@ public sealed partial record NodeReport
     [JsonInclude]
     internal string? ClusterVersion { get; init; }
 
+    /// <summary>Why a learner refuses to start with an empty store, such as <c>WaitBesideBackups</c>; null if it does not.</summary>
+    [JsonInclude]
+    internal string? Start { get; init; }
+
+    [JsonIgnore]
+    internal bool WaitsForOwner => !Ready && Start is not null;
+
     /// <summary>More of the node's assessment; null before version 0.7.0.</summary>
     [JsonInclude]
     internal HealthReport? Health { get; init; }

@@ -1,4 +1,5 @@
 using k8s.Models;
+using Paxos.Node.Protos;
 using Paxos.Operator.Api;
 using Paxos.Operator.Api.Access;
 using Paxos.Operator.Api.Certificates;
@@ -23,6 +24,15 @@ public sealed record ObservedSecrets(ClusterSecrets Names, IReadOnlyDictionary<s
 
     /// <summary>Returns the CA certificates under a key of the cluster's trust bundle Secret.</summary>
     public IReadOnlyList<CertificateFacts> Trusted(string key) => Own(Names.Trust)?.Bundle(key) ?? [];
+}
+
+/// <summary>What a learner has said of the CA and the passwords in the archive.</summary>
+/// <param name="Found">What it has read; null if there are none, or it was asked to save them.</param>
+/// <param name="Failure">Why the call failed, as a sentence. Nothing is known then.</param>
+internal sealed record CredentialsReport(ClusterCredentials? Found = null, string? Failure = null)
+{
+    /// <summary>Keeps keys and passwords out of logs.</summary>
+    public override string ToString() => Failure ?? nameof(CredentialsReport);
 }
 
 /// <summary>The users and roles, as reported by a client node.</summary>

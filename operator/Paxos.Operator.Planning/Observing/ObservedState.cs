@@ -41,6 +41,9 @@ public sealed record ObservedState
     /// <summary>The operator's recent drift corrections.</summary>
     public IReadOnlyList<Repair> Repairs { get; init; } = [];
 
+    /// <summary>The outcome of reading the archive's CA and passwords, or of saving them; null if no learner was asked.</summary>
+    internal CredentialsReport? Credentials { get; init; }
+
     /// <summary>Where the operator's pods are; null for the cluster's own namespace.</summary>
     internal string? OperatorNamespace { get; init; }
 

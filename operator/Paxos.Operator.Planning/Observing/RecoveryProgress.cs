@@ -1,4 +1,5 @@
 using k8s.Models;
+using Paxos.Operator.Api.Nodes;
 using Paxos.Operator.Api.Resource;
 using Paxos.Operator.Planning.Objects;
 
@@ -19,7 +20,7 @@ internal static class RecoveryProgress
         }
 
         // A learner with a restore source is ready only once the restored state is on its disk. A replica refuses calls by itself.
-        var revisionMin = record.Source == RecoverySourceStatus.Primary ? 0 : RestoreProgress.RevisionBump;
+        var revisionMin = record.Source == RecoverySourceStatus.Primary ? 0 : NodeStart.RevisionBump;
         if (observed.Reports.Any(node => node.Ready && node.Learner?.Revision >= revisionMin && node.ClusterId != record.FormerCluster))
         {
             return record with { IsRestored = true };

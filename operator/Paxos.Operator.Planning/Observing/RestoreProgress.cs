@@ -17,9 +17,6 @@ namespace Paxos.Operator.Planning.Observing;
 /// </remarks>
 internal static class RestoreProgress
 {
-    /// <summary>The amount by which a restore increases the revision: the node's default for <c>bump-revision</c>.</summary>
-    public const long RevisionBump = 1_000_000_000;
-
     private const long EmptyStoreRevision = 1;
 
     /// <summary>Returns the next value of <c>status.restore</c>; null if there is no restore to report.</summary>
@@ -54,7 +51,7 @@ internal static class RestoreProgress
             .ToList();
 
         // Templates with a restore source but no status.restore are from an operator before 0.6.0.
-        var wasEmpty = !isFormed || previous?.Phase == RestoreStatus.Restoring
+        var wasEmpty = !isFormed || previous?.Phase == RestoreStatus.Restoring || observed.Reports.Any(report => report.WaitsForOwner)
             || (previous is null && cluster.Status.Initialized == true && hashesWithSource.Count > 0);
         var unfinished = new RestoreStatus { Phase = wasEmpty ? RestoreStatus.Restoring : RestoreStatus.Pending, Source = source };
         if (newest is not { } revision)
@@ -63,7 +60,7 @@ internal static class RestoreProgress
         }
 
         var restoredFrom = observed.Reports.Select(report => report.Learner?.RestoredFrom).FirstOrDefault(state => state is not null);
-        if ((restoredFrom is not null && hashesWithSource.Count > 0) || (wasEmpty && revision >= RevisionBump))
+        if ((restoredFrom is not null && hashesWithSource.Count > 0) || (wasEmpty && revision >= NodeStart.RevisionBump))
         {
             return unfinished with
             {

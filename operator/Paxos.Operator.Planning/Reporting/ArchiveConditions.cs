@@ -111,12 +111,19 @@ public static class ArchiveConditions
         {
             conditions.Add(Healthy, false, "ArchiveNotRestorable", preferred.Sentence);
         }
+        else if (!preferred.Healthy)
+        {
+            conditions.Add(Healthy, false, "ArchiveBehind", preferred.Sentence);
+        }
+        else if (NodeArchive.SavesCredentials(view.Cluster.Spec) && FindLackOfCredentials(view) is var (status, lack))
+        {
+            conditions.Add(Healthy, status, Reasons.CredentialsNotArchived, $"The archive has the data, but {lack}");
+        }
         else
         {
-            // The node's message contains a timestamp, which would change the status at every reconciliation.
-            conditions.Add(Healthy, preferred.Healthy, preferred.Healthy ? "ArchiveCurrent" : "ArchiveBehind", preferred.Healthy
-                ? $"The learners archive every {spec.IntervalSeconds} s."
-                : preferred.Sentence);
+            // The node's first sentence has the time of the last upload, which would change the status in every pass. Warnings follow it.
+            var warnings = preferred.Sentence.Split(". ", 2).ElementAtOrDefault(1);
+            conditions.Add(Healthy, true, "ArchiveCurrent", $"The learners archive every {spec.IntervalSeconds} s. {warnings}".TrimEnd());
         }
 
         AddVerified(conditions, preferred?.Verification is null ? reports.MaxBy(report => report.VerifiedAt) : preferred, spec, view);
@@ -126,6 +133,16 @@ public static class ArchiveConditions
                 $"{others} In Kubernetes a restore needs spec.bootstrap.fromBackup in a PaxosCluster with another name.");
         }
     }
+
+    private static (string Status, string Text)? FindLackOfCredentials(ClusterView view) => view.Observed.Credentials switch
+    {
+        _ when view.HasProvisionalCredentials => ("Unknown", "not yet this cluster's CA and passwords."),
+        { Failure: { } failure } => ("False", $"not the present CA and passwords. {failure}"),
+
+        // Nobody was asked in this pass, as during a rolling update, so the last outcome holds.
+        null when view.Cluster.Status.Find(Healthy) is not { Status: "True" } => ("Unknown", "perhaps not the present CA and passwords."),
+        _ => null,
+    };
 
     // With allowEmpty and no recovery target, spec.bootstrap is meant to stay in the manifest of a cluster that has data.
     private static void AddBootstrapIgnored(ConditionList conditions, ClusterView view)

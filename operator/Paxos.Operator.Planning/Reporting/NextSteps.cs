@@ -31,6 +31,11 @@ public static class NextSteps
         [Reasons.ArchiveSuspended] = "Repair the archive's volume, then: kubectl paxos restart {cluster} -n {namespace} --role learners.",
         [Reasons.ReplicationFailing] = "Follow the message of the condition ReplicaHealthy. The source's URLs and Secrets are in "
             + $"spec.replicaOf: {Edit}. The replica keeps its data meanwhile.",
+        [Reasons.StartRefused] = $"Follow the message. To restore, add or correct spec.bootstrap.fromBackup: {Edit}.",
+        [Reasons.CredentialsPending] = "Wait for the nodes, or correct the Secret, bucket or volume that the message names.",
+        [Reasons.CredentialsNew] = "Restart the applications with the new Secrets, or apply the saved ones: kubectl apply -n {namespace} "
+            + "-f FILE.",
+        [Reasons.CredentialsNotArchived] = "Correct the Secret, bucket or volume that the message names. The operator tries again.",
         [Reasons.StoreNotEmpty] = $"To restore, put spec.bootstrap into a PaxosCluster with another name. Remove it from this one: {Edit}.",
         [Reasons.StorageNotExpandable] =
             "Remove the limit that the message quotes: kubectl get storageclass,resourcequota,limitrange -n {namespace}.",

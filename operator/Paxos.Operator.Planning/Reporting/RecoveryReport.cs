@@ -30,6 +30,7 @@ internal static class RecoveryReport
             ObservedGeneration = view.Cluster.Metadata.Generation,
             Phase = Reasons.Recovering,
             Restore = view.Cluster.Status.Restore,
+            Defaults = view.Cluster.Status.Defaults,
             Recovery = recovery,
             Conditions = conditions.All,
         };

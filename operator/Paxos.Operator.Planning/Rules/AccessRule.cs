@@ -35,6 +35,12 @@ internal static class AccessRule
             return;
         }
 
+        // The store may be a restored one, whose passwords a provisional one must not overwrite.
+        if (view.HasProvisionalCredentials)
+        {
+            return;
+        }
+
         if (rootSecret is null || view.Observed.Access is not { State: { } state } report)
         {
             var cause = view.Observed.Access?.Failure ?? "the cluster must be available, with certificates on every node";

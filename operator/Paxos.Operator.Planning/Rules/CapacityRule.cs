@@ -57,8 +57,7 @@ internal static class CapacityRule
     // Warns if the namespace's default memory limit is too low for the storage quota. Validation covers limits set in the spec.
     private static void AdviseOnLearners(ClusterView view, PlanBuilder plan)
     {
-        var quota = view.Cluster.Spec.Consensus.QuotaMebibytes;
-        if (!HasLimitInSpec(view, NodeNames.Learner)
+        if (view.Cluster.Spec.Consensus.QuotaMebibytes is { } quota && !HasLimitInSpec(view, NodeNames.Learner)
             && view.OfRole(NodeNames.Learner).Where(node => node.IsUpdated).Select(node => node.MemoryLimit).FirstOrDefault() is { } limit
             && NodeMemory.FindShortfall(limit.ToInt64(), quota, view.Cluster.Spec) is { } shortfall)
         {

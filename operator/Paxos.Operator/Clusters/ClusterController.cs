@@ -94,7 +94,7 @@ internal sealed partial class ClusterController(
             // This precedes the status update, because the old conditions show whether a CronJob is left to delete.
             try
             {
-                isBackingUp = await backups.ReconcileAsync(cluster, observed, cancellationToken);
+                isBackingUp = await backups.ReconcileAsync(cluster with { Spec = view.Cluster.Spec }, observed, cancellationToken);
             }
             catch (ApiServerException failure)
             {

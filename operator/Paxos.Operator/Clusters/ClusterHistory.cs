@@ -29,6 +29,9 @@ internal sealed class ClusterHistory(OperatorSettings settings, TimeProvider tim
     /// <summary>The users and roles that were read last.</summary>
     public ConcurrentDictionary<ObjectKey, AccessReading> Access { get; } = new();
 
+    /// <summary>The credentials that were last sent to the archive.</summary>
+    public ConcurrentDictionary<ObjectKey, CredentialsSave> Credentials { get; } = new();
+
     /// <summary>The request of the latest switchover.</summary>
     public ConcurrentDictionary<ObjectKey, SwitchoverRequest> Switchovers { get; } = new();
 
@@ -60,6 +63,7 @@ internal sealed class ClusterHistory(OperatorSettings settings, TimeProvider tim
     {
         Secrets.TryRemove(cluster, out _);
         Access.TryRemove(cluster, out _);
+        Credentials.TryRemove(cluster, out _);
         Switchovers.TryRemove(cluster, out _);
         repairs.TryRemove(cluster, out _);
         confirmations.TryRemove(cluster, out _);

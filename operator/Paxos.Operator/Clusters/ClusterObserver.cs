@@ -3,6 +3,7 @@ using k8s.Models;
 using Paxos.Kubernetes;
 using Paxos.Operator.Api.Nodes;
 using Paxos.Operator.Api.Resource;
+using Paxos.Operator.Planning.Issuing;
 using Paxos.Operator.Planning.Observing;
 using Paxos.Operator.Planning.Switching;
 using Paxos.Operator.Runtime;
@@ -17,6 +18,7 @@ internal sealed class ClusterObserver(
     INodeProbe probe,
     SecretReader secrets,
     AccessAdmin access,
+    CredentialsAdmin credentials,
     SwitchoverAdmin switchovers,
     ClusterHistory history,
     OperatorSettings settings,
@@ -44,6 +46,9 @@ internal sealed class ClusterObserver(
             cancellationToken);
         observed = observed with
         {
+            Credentials = PromotedCondition.IsOpen(resource) && !FreshSecrets.AreProvisional(resource, observed.Secrets)
+                ? null // Writes pause during a switchover, so it does not wait for a bucket.
+                : await credentials.ExchangeAsync(cluster, resource, observed, cancellationToken),
             SourceSecrets = await secrets.ReadForSourceAsync(cluster, resource.Spec, cancellationToken),
             PredecessorServices = [.. resource.Spec.InheritFrom.SelectMany(name =>
                 services.All.Where(service => ClusterKinds.BelongsTo(service, new(cluster.Namespace, name))))],

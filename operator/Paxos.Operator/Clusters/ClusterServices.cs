@@ -22,6 +22,7 @@ internal static class ClusterServices
         services.AddSingleton<ClusterHistory>();
         services.AddSingleton<SecretReader>();
         services.AddSingleton<AccessAdmin>();
+        services.AddSingleton<CredentialsAdmin>();
         services.AddSingleton<ClusterObserver>();
         services.AddSingleton<ActionRunner>();
         services.AddSingleton<BackupReconciler>();

@@ -4,6 +4,7 @@ using System.Text;
 using k8s.Models;
 using Paxos.Operator.Api.Certificates;
 using Paxos.Operator.Planning.Actions;
+using Paxos.Operator.Planning.Issuing;
 
 namespace Paxos.Operator.Clusters;
 
@@ -13,13 +14,22 @@ internal static class SecretIssuer
     /// <summary>128 bits, in characters that need no quoting in a shell or a URL.</summary>
     private const int PasswordDigits = 32;
 
-    public static V1Secret Build(WriteSecret write) => new()
+    public static V1Secret Build(WriteSecret write)
     {
-        ApiVersion = "v1",
-        Kind = "Secret",
-        Metadata = write.Metadata,
-        Data = write.Parts.SelectMany(Generate).ToDictionary(part => part.Name, part => Encoding.UTF8.GetBytes(part.Text)),
-    };
+        var secret = new V1Secret
+        {
+            ApiVersion = "v1",
+            Kind = "Secret",
+            Metadata = write.Metadata,
+            Data = write.Parts.SelectMany(Generate).ToDictionary(part => part.Name, part => Encoding.UTF8.GetBytes(part.Text)),
+        };
+        if (write.FreshFor is { } uid)
+        {
+            secret.SetAnnotation(FreshSecrets.GeneratedAnnotation, FreshSecrets.MarkOf(uid, new(secret)));
+        }
+
+        return secret;
+    }
 
     // Turns a planned part of the Secret into literal entries (KnownText: a key and its value).
     private static IEnumerable<KnownText> Generate(SecretPart part) => part switch

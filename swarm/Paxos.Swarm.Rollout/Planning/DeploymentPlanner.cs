@@ -18,10 +18,10 @@ internal sealed class DeploymentPlanner
 
     public DeploymentPlanner(PaxosCluster cluster, StackObservation observed, DeploymentOptions options)
     {
-        this.cluster = cluster;
         this.observed = observed;
         this.options = options;
-        known = DiskRules.Recall(Name, observed);
+        known = DiskRules.Recall(cluster.Metadata.Name, observed);
+        this.cluster = cluster = StackDefaults.Apply(cluster, observed, known);
 
         // Learners that wait for a snapshot serve nothing before they have all of it.
         known = known?.Snapshot is not null && observed.Health.Serves == Serving.Yes ? known.AsRestored() : known;
@@ -89,7 +89,8 @@ internal sealed class DeploymentPlanner
 
         var stack = Stack with { Services = [.. Stack.Services.Select(plan => doubtful.Contains(plan.Name) ? plan.AsJoining() : plan)] };
         var disks = doubtful.Count > 0 ? [] : StackRecord.ListDisks(Stack, observed.Hosts);
-        return new(stack, known ?? new() { Disks = disks }, [.. steps, new SaveRecord(), .. PlanChange(difference)]);
+        var record = (known ?? new() { Disks = disks }) with { Defaults = cluster.Status.Defaults };
+        return new(stack, record, [.. steps, new SaveRecord(), .. PlanChange(difference)]);
     }
 
     private ServicePlan AwaitSnapshot(ServicePlan plan) => AwaitedSnapshot is { } file && plan.Roles.Contains(NodeNames.Learner)
@@ -103,6 +104,7 @@ internal sealed class DeploymentPlanner
             + $"here ({observed.Health.Reason}). Make sure that its nodes run nowhere: a majority behind a partition would keep serving."));
         var record = new StackRecord
         {
+            Defaults = cluster.Status.Defaults,
             Disks = StackRecord.ListDisks(Stack, observed.Hosts),
             Recoveries = Recoveries,
             IsRestoring = source == RecoverySource.Snapshot,

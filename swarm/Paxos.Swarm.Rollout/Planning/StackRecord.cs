@@ -12,6 +12,9 @@ internal sealed record StackRecord
 
     public required IReadOnlyList<DiskRecord> Disks { get; init; }
 
+    /// <summary>The defaults that the stack was founded with; null in a record from before 0.9.0.</summary>
+    public string? Defaults { get; init; }
+
     /// <summary>How often a new cluster has begun on new volumes. Their names have this number.</summary>
     public int Recoveries { get; init; }
 

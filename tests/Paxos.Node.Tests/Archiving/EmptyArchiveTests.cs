@@ -25,6 +25,14 @@ public sealed class EmptyArchiveTests : IDisposable
         Assert.Equal(Origin.Empty, Load(folder.Path));
     }
 
+    [Fact]
+    public void A_cluster_that_was_lost_before_its_first_write_leaves_nothing_to_restore()
+    {
+        Create(Marker, "cluster-00000000000000bb/credentials/1");
+
+        Assert.Equal(Origin.Empty, Load(folder.Path));
+    }
+
     [Theory]
     [InlineData("", "no volume is mounted there")]
     [InlineData("/absent", "does not exist")]

@@ -19,7 +19,7 @@ internal static class AllMethods
         .. typeof(KV).Assembly.GetTypes()
             .Select(type => type.GetProperty("Descriptor", BindingFlags.Public | BindingFlags.Static)?.GetValue(null))
             .OfType<ServiceDescriptor>()
-            .Where(service => service.Name is not ("Peer" or "Admin" or "RescueSource" or "Reports"))
+            .Where(service => service.Name is not ("Peer" or "Admin" or "RescueSource" or "Reports" or "ArchivedCredentials"))
             .SelectMany(service => service.Methods),
     ];
 

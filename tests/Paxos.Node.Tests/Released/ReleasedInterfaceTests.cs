@@ -1,5 +1,4 @@
 using System.Text.RegularExpressions;
-using Paxos.Processes;
 
 namespace Paxos.Node.Tests.Released;
 

@@ -1,3 +1,4 @@
+using Paxos.Operator.Api.Nodes;
 using Paxos.Operator.Api.Reading;
 using Paxos.Operator.Api.Resource;
 using Paxos.Operator.Api.Validation;
@@ -205,5 +206,5 @@ public sealed class ClusterReaderTests
     }
 
     private static (int Acceptors, int Proposers, int Learners, int Clients) Replicas(ClusterSpec spec) =>
-        (spec.Acceptors.Replicas, spec.Proposers.Replicas, spec.Learners.Replicas, spec.Clients.Replicas);
+        (spec.Acceptors.Replicas, spec.Proposers.Replicas, NodeNames.CountOf(spec, NodeNames.Learner), spec.Clients.Replicas);
 }

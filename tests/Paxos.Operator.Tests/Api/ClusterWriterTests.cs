@@ -45,6 +45,7 @@ public sealed class ClusterWriterTests
                 storage:
                   size: "1Gi"
               learners:
+                replicas: 2
                 storage:
                   size: "20Gi"
                   storageClassName: fast

@@ -54,7 +54,7 @@ public sealed class NodeMemoryTests
             if (NodeNames.SpecOf(spec, role.ToString().ToLowerInvariant()).Resources.Limits.Memory is { } limit)
             {
                 var shares = SharesOf(limit.Whole, role);
-                var store = role == Role.Learner ? (long)spec.Consensus.QuotaMebibytes << 20 : 0;
+                var store = role == Role.Learner ? (long)spec.Consensus.QuotaMebibytes!.Value << 20 : 0;
                 Assert.InRange(shares.WorkingBytes + (store * MemoryShares.HeapPerStoreByte), 0, shares.Limit.HeapBytes);
             }
         }

@@ -14,12 +14,12 @@ public sealed class NodeSettingTests
 {
     /// <summary>
     /// A node by itself keeps all history, as etcd does; a cluster of a newcomer must not be filled by it. A default for one of the
-    /// other fields would change the pods of existing clusters.
+    /// other fields would change the pods of existing clusters. A node warns of a quota that it was given and cannot reach.
     /// </summary>
     private static readonly string[] DefaultsThatDiffer =
     [
         "spec.consensus.autoCompactionRetention", "spec.consensus.replaceAfterSeconds", "spec.consensus.watchProgressNotifyInterval",
-        "spec.consensus.maxTxnOps", "spec.consensus.maxRequestBytes", "spec.page.showKeys",
+        "spec.consensus.maxTxnOps", "spec.consensus.maxRequestBytes", "spec.page.showKeys", "spec.consensus.quotaMebibytes",
     ];
 
     public static TheoryData<string> Paths =>
@@ -98,7 +98,7 @@ public sealed class NodeSettingTests
     [Fact]
     public void A_node_is_given_no_setting_that_its_version_does_not_know()
     {
-        var known = NodeSettings.For(Samples.Valid(Samples.With("paused: false"))).Select(pair => pair.Setting).ToList();
+        var known = SettingsOf("paused: false").Select(pair => pair.Setting).ToList();
         var all = NodeSettings.For(Samples.Valid(Samples.With("paused: false").Replace("\"0.1.0\"", "0.2.0-rc.1"))).ToDictionary();
 
         // The settings of version 0.1.0, whose nodes exit on any other.
@@ -156,16 +156,18 @@ public sealed class NodeSettingTests
     }
 
     [Fact]
-    public void What_acceptors_forget_is_held_by_as_many_learners_as_there_are_up_to_two()
+    public void In_an_older_cluster_what_acceptors_forget_is_held_by_as_many_learners_as_there_are_up_to_two()
     {
         Assert.Equal("2", Copies("paused: false"));
         Assert.Equal("1", Copies("learners: {replicas: 1}"));
         Assert.Equal("2", Copies("learners: {replicas: 5}"));
         Assert.Equal("1", Copies("consensus: {trimCopies: 1}"));
 
-        static string Copies(string lines) =>
-            NodeSettings.For(Samples.Valid(Samples.With(lines))).Single(pair => pair.Setting == "trim-copies").Value;
+        static string Copies(string lines) => SettingsOf(lines).Single(pair => pair.Setting == "trim-copies").Value;
     }
+
+    private static IReadOnlyList<(string Setting, string Value)> SettingsOf(string lines) =>
+        NodeSettings.For(ClusterDefaults.Apply(Samples.Valid(Samples.With(lines))));
 
     private static string Capitalised(string name) => char.ToUpperInvariant(name[0]) + name[1..];
 

@@ -1,4 +1,5 @@
 using k8s.Models;
+using Paxos.Operator.Api.Nodes;
 using Paxos.Operator.Api.Resource;
 using Paxos.Operator.Planning.Actions;
 using Paxos.Operator.Planning.Observing;
@@ -338,7 +339,7 @@ public sealed class RecoveryTests
             Assert.All(learners, pod => Assert.Equal(source, pod.Setting("begin-from")));
             var readers = learners.Count(pod => pod.Spec.Volumes.Any(volume => volume.Name == "paxos-rescue"));
             Assert.Equal(recovery.Source == Survivors ? 1 : 0, readers);
-            world.Revision = RestoreProgress.RevisionBump + 42;
+            world.Revision = NodeStart.RevisionBump + 42;
             world.StartPods();
         }
         else if (world.IsFormed && recovery.Phase is "Restoring" or "Recovered")

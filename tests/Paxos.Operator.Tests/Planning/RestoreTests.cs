@@ -1,4 +1,5 @@
 using k8s.Models;
+using Paxos.Operator.Api.Nodes;
 using Paxos.Operator.Api.Resource;
 using Paxos.Operator.Planning.Actions;
 using Paxos.Operator.Planning.Observing;
@@ -17,7 +18,7 @@ public sealed class RestoreTests
     [Fact]
     public void A_restore_is_recorded_and_new_pods_do_not_mount_its_source()
     {
-        var simulation = Restore(From, RestoreProgress.RevisionBump + 7);
+        var simulation = Restore(From, NodeStart.RevisionBump + 7);
 
         Assert.Equal(("Restored", "/archives/backups"), (simulation.Status().Restore!.Phase, simulation.Status().Restore!.Source));
         Assert.Equal(["tmp"], simulation.Find<V1StatefulSet>("paxos-learner").Spec.Template.Spec.Volumes.Select(volume => volume.Name));
@@ -41,7 +42,7 @@ public sealed class RestoreTests
 
     [Theory]
     [InlineData(NodeLayout.Separate, 5)]
-    [InlineData(NodeLayout.Combined, RestoreProgress.RevisionBump + 5)]
+    [InlineData(NodeLayout.Combined, NodeStart.RevisionBump + 5)]
     public void A_store_with_data_reports_that_it_ignores_the_source(NodeLayout layout, long revision)
     {
         var simulation = SimulatedClusters.Settled(layout);
@@ -80,7 +81,7 @@ public sealed class RestoreTests
 
     [Fact]
     public void The_nodes_default_jump_of_revisions_is_the_one_that_shows_a_restore() => Assert.Contains(
-        $"`PAXOS_BUMP_REVISION` | `{RestoreProgress.RevisionBump}`",
+        $"`PAXOS_BUMP_REVISION` | `{NodeStart.RevisionBump}`",
         File.ReadAllText(Path.Combine(Repository.Root, "docs", "reference", "settings.md")),
         StringComparison.Ordinal);
 

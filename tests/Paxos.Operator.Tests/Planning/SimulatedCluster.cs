@@ -36,8 +36,16 @@ internal sealed class SimulatedCluster
 
     public SimulatedSecrets Secrets => field ??= new(this);
 
+    public SimulatedBucket Bucket { get; set; } = new();
+
+    /// <summary>Why a learner refuses to start with an empty store; null if it does not.</summary>
+    public Func<SimulatedPod, string?> Refusal { get; set; } = _ => null;
+
     /// <summary>What a client node says about users.</summary>
     public AccessState? Access { get; set; }
+
+    /// <summary>Whether the operator's calls change <see cref="Access"/>.</summary>
+    public bool AppliesAccess { get; set; }
 
     /// <summary>The nodes whose new pods find no host.</summary>
     public HashSet<string> WithoutHost { get; } = [];
@@ -104,7 +112,11 @@ internal sealed class SimulatedCluster
     };
 
     /// <summary>The planner's input.</summary>
-    public ObservedState Observe() => new()
+    public ObservedState Observe() => ObserveNodes() is var observed && NodeArchive.ReadsCredentials(Cluster.Spec)
+        ? observed with { Credentials = Bucket.Exchange(new ClusterView(Cluster, observed, Now)) }
+        : observed;
+
+    private ObservedState ObserveNodes() => new()
     {
         Objects = [.. objects.OrderBy(pair => pair.Key.Item1.Name + pair.Key.Item2, StringComparer.Ordinal).Select(pair => pair.Value)],
         Pods = [.. Pods.Values.Select(pod => pod.ToPod(Acceptors.FaultOf(pod) is null))],
@@ -200,6 +212,9 @@ internal sealed class SimulatedCluster
                 Pods.Remove(delete.Pod);
                 ElectLeader(delete.Node);
                 break;
+            case ChangeAccess change when AppliesAccess && Access is not null:
+                Access = change.Changes.Aggregate(Access, SimulatedUsers.Apply);
+                break;
             case RequestLeadershipTransfer hand:
                 Leader = hand.Target;
                 break;
@@ -275,12 +290,13 @@ internal sealed class SimulatedCluster
                 continue;
             }
 
+            var ready = RefusalOf(pod) is null ? PodState.Ready : PodState.Unready;
             var hasNoHost = WithoutHost.Contains(pod.Node) || (pod.Claim is not null && DiskIn(pod.Claim) is null);
-            pod.Set(hasNoHost ? PodState.NoHost : BadVersions.Contains(pod.Version) ? PodState.Crashing : PodState.Ready, Now);
+            pod.Set(hasNoHost ? PodState.NoHost : BadVersions.Contains(pod.Version) ? PodState.Crashing : ready, Now);
         }
 
         Secrets.Mount();
-        if (!IsFormed && Pods.Count > 0 && Pods.Values.All(pod => pod.Role != NodeNames.Acceptor || pod.State == PodState.Ready))
+        if (!IsFormed && Pods.Count > 0 && Pods.Values.All(pod => pod.Role != NodeNames.Acceptor || HasStarted(pod)))
         {
             IsFormed = true;
             Acceptors.Form();
@@ -288,8 +304,10 @@ internal sealed class SimulatedCluster
 
         if (IsFormed && (Leader is null || !Pods.Values.Any(pod => pod.Node == Leader && pod.IsRunning)))
         {
-            Leader = Pods.Values.FirstOrDefault(pod => pod.Has(NodeNames.Proposer) && pod.State == PodState.Ready)?.Node;
+            Leader = Pods.Values.FirstOrDefault(pod => pod.Has(NodeNames.Proposer) && HasStarted(pod))?.Node;
         }
+
+        bool HasStarted(SimulatedPod pod) => pod.State == PodState.Ready || (pod.IsResponding && RefusalOf(pod) is not null);
     }
 
     /// <summary>Lets the next pods form another cluster.</summary>
@@ -350,6 +368,8 @@ internal sealed class SimulatedCluster
         }
     }
 
+    private string? RefusalOf(SimulatedPod pod) => pod.Has(NodeNames.Learner) ? Refusal(pod) : null;
+
     private NodeReport Report(SimulatedPod pod) => new()
     {
         Name = pod.Node,
@@ -360,7 +380,9 @@ internal sealed class SimulatedCluster
         ChosenSlot = 1_000,
         Epoch = Acceptors.Changes.Count,
         Condition = Acceptors.FaultOf(pod) ?? (pod.State == PodState.Ready ? "Ready" : "NoLeader"),
-        Reason = Acceptors.FaultOf(pod) is not null ? "It does not vote." : pod.State == PodState.Ready ? "" : "No leader is known.",
+        Reason = Acceptors.FaultOf(pod) is not null ? "It does not vote."
+            : pod.State == PodState.Ready ? "" : RefusalOf(pod) ?? "No leader is known.",
+        Start = RefusalOf(pod) is null ? null : "WaitBesideBackups",
         Ready = pod.State == PodState.Ready && Acceptors.FaultOf(pod) is null,
         Tls = Secrets.Report(pod),
         Service = Sentence is null ? null : new(ServiceState, BrokenLinks.Count > 0 ? 0 : 1, Sentence),

@@ -4,7 +4,6 @@ using Paxos.Operator.Api.Nodes;
 using Paxos.Operator.Api.Reading;
 using Paxos.Operator.Api.Resource;
 using Paxos.Operator.Planning.Actions;
-using Paxos.Operator.Planning.Observing;
 using Paxos.Operator.Tests.Api;
 
 namespace Paxos.Operator.Tests.Planning;
@@ -92,12 +91,22 @@ public sealed class StartTests
         Assert.All(simulation.PodsWith(NodeNames.Learner), pod => Assert.NotNull(pod.Setting("begin-from")));
     }
 
+    [Theory]
+    [InlineData("0.9.0", true)]
+    [InlineData("0.8.0", false)]
+    public void Learners_that_would_wait_beside_a_replicas_archive_know_of_its_source(string version, bool knows)
+    {
+        var text = Samples.With($"backup: {{{Place}}}\n{Source}").Replace("0.1.0", version, StringComparison.Ordinal);
+
+        Assert.Equal(knows, NodeStart.SourceFor(Samples.Valid(text).Spec, [NodeNames.Learner]) is not null);
+    }
+
     [Fact]
     public void A_copy_of_a_restored_source_is_not_taken_for_a_restore()
     {
         var simulation = Waiting(NodeLayout.Separate);
 
-        simulation.Revision = RestoreProgress.RevisionBump + 7;
+        simulation.Revision = NodeStart.RevisionBump + 7;
 
         Assert.Equal(RestoreStatus.Ignored, simulation.Status().Restore!.Phase);
     }

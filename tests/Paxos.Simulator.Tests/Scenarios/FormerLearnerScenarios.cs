@@ -1,4 +1,3 @@
-using Paxos.Protocol;
 using Paxos.Protocol.Lifecycle;
 using Paxos.Protocol.Roles;
 

@@ -28,6 +28,8 @@ internal sealed class PeerAccess(NodeOptions options, AuditLog audit) : IStartup
         ["/paxos.v1.Acceptors/SetExpectedMembers"] = ReconfigurerRoles,
         ["/paxos.v1.Backups/GetArchive"] = ReaderRoles,
         ["/paxos.v1.Backups/BackUp"] = ReaderRoles,
+        ["/paxos.v1.ArchivedCredentials/Save"] = [NodeUri.OperatorRole],
+        ["/paxos.v1.ArchivedCredentials/Read"] = [NodeUri.OperatorRole],
         ["/paxos.v1.Rescue/Plan"] = AdminRoles,
         ["/paxos.v1.Rescue/Export"] = ReaderRoles,
         ["/paxos.v1.Rescue/Upload"] = AdminRoles,

@@ -30,7 +30,7 @@ public sealed class NodeIdentityTests(TlsNodes nodes) : IClassFixture<TlsNodes>
     private static readonly ServiceDescriptor[] PeerServices =
     [
         Peer.Descriptor, Admin.Descriptor, Acceptors.Descriptor, Rescue.Descriptor, RescueSource.Descriptor, Backups.Descriptor,
-        Reports.Descriptor,
+        Reports.Descriptor, ArchivedCredentials.Descriptor,
     ];
 
     private static readonly Marshaller<byte[]> Bytes = Marshallers.Create(bytes => bytes, bytes => bytes);
@@ -78,7 +78,7 @@ public sealed class NodeIdentityTests(TlsNodes nodes) : IClassFixture<TlsNodes>
     }
 
     [Theory]
-    [InlineData(Orders, "operator", $"GetStatus HandOver {Changes} Plan {Saves}")]
+    [InlineData(Orders, "operator", $"GetStatus HandOver {Changes} Plan {Saves} Save Read")]
     [InlineData(Orders, "client", $"Frames PacedFrames GetStatus HandOver {Changes} Plan {Saves} {OfNodes} GetNodeTop AskStore")]
     [InlineData(Orders, "proposer", $"Frames PacedFrames {Changes} {Reads} {OfNodes} AskStore")]
     [InlineData(Orders, "acceptor", $"Frames PacedFrames {Changes} {Reads} {OfNodes} AskStore")]

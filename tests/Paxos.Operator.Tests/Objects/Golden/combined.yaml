@@ -26,7 +26,8 @@ metadata:
     argocd.argoproj.io/sync-options: "Prune=false,Delete=false"
     paxos.dev/acceptors: "3"
     paxos.dev/layout: Combined
-    paxos.dev/applied-hash: "359d390f9882c07e"
+    paxos.dev/defaults: "0.9"
+    paxos.dev/applied-hash: "6d66890a748db4f5"
   labels:
     paxos.dev/cluster: combined
     paxos.dev/role: acceptor
@@ -48,7 +49,8 @@ metadata:
     argocd.argoproj.io/sync-options: "Prune=false,Delete=false"
     paxos.dev/acceptors: "3"
     paxos.dev/layout: Combined
-    paxos.dev/applied-hash: ab255a7e2b7b6403
+    paxos.dev/defaults: "0.9"
+    paxos.dev/applied-hash: fb2d97f17f5a3a8c
   labels:
     paxos.dev/cluster: combined
     paxos.dev/role: acceptor
@@ -70,7 +72,8 @@ metadata:
     argocd.argoproj.io/sync-options: "Prune=false,Delete=false"
     paxos.dev/acceptors: "3"
     paxos.dev/layout: Combined
-    paxos.dev/applied-hash: "71948ebd8527eea1"
+    paxos.dev/defaults: "0.9"
+    paxos.dev/applied-hash: "6a73879f5ecbb3dc"
   labels:
     paxos.dev/cluster: combined
     paxos.dev/role: acceptor
@@ -264,7 +267,7 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   annotations:
-    paxos.dev/applied-hash: "175a0f073e3d994f"
+    paxos.dev/applied-hash: "607188dbafbd068a"
   labels:
     app.kubernetes.io/name: paxos-node
     app.kubernetes.io/instance: combined
@@ -296,7 +299,7 @@ spec:
     metadata:
       annotations:
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: tmp
-        paxos.dev/template-hash: "258a67ec730c2430"
+        paxos.dev/template-hash: f9ecc4c1662ab092
       labels:
         app.kubernetes.io/name: paxos-node
         app.kubernetes.io/instance: combined
@@ -361,8 +364,6 @@ spec:
           value: periodic
         - name: PAXOS_AUTO_COMPACTION_RETENTION
           value: "1h"
-        - name: PAXOS_TRIM_COPIES
-          value: "2"
         - name: PAXOS_GOSSIP_PROBE_INTERVAL_MILLISECONDS
           value: "500"
         - name: PAXOS_GOSSIP_ACK_TIMEOUT_MILLISECONDS
@@ -463,7 +464,7 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   annotations:
-    paxos.dev/applied-hash: fedcd74e57d1ee5d
+    paxos.dev/applied-hash: "1b4648366a284e5d"
   labels:
     app.kubernetes.io/name: paxos-node
     app.kubernetes.io/instance: combined
@@ -495,7 +496,7 @@ spec:
     metadata:
       annotations:
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: tmp
-        paxos.dev/template-hash: "9fbfcd724191e94a"
+        paxos.dev/template-hash: f1e7abe07f797e55
       labels:
         app.kubernetes.io/name: paxos-node
         app.kubernetes.io/instance: combined
@@ -560,8 +561,6 @@ spec:
           value: periodic
         - name: PAXOS_AUTO_COMPACTION_RETENTION
           value: "1h"
-        - name: PAXOS_TRIM_COPIES
-          value: "2"
         - name: PAXOS_GOSSIP_PROBE_INTERVAL_MILLISECONDS
           value: "500"
         - name: PAXOS_GOSSIP_ACK_TIMEOUT_MILLISECONDS
@@ -662,7 +661,7 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   annotations:
-    paxos.dev/applied-hash: f54dafb3ced89d72
+    paxos.dev/applied-hash: "31904a12d9a511a6"
   labels:
     app.kubernetes.io/name: paxos-node
     app.kubernetes.io/instance: combined
@@ -694,7 +693,7 @@ spec:
     metadata:
       annotations:
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: tmp
-        paxos.dev/template-hash: "0faaae4e8b21192b"
+        paxos.dev/template-hash: "9bad66029070cead"
       labels:
         app.kubernetes.io/name: paxos-node
         app.kubernetes.io/instance: combined
@@ -759,8 +758,6 @@ spec:
           value: periodic
         - name: PAXOS_AUTO_COMPACTION_RETENTION
           value: "1h"
-        - name: PAXOS_TRIM_COPIES
-          value: "2"
         - name: PAXOS_GOSSIP_PROBE_INTERVAL_MILLISECONDS
           value: "500"
         - name: PAXOS_GOSSIP_ACK_TIMEOUT_MILLISECONDS

@@ -25,7 +25,8 @@ metadata:
   annotations:
     argocd.argoproj.io/sync-options: "Prune=false,Delete=false"
     paxos.dev/acceptors: "3"
-    paxos.dev/applied-hash: "5360195e1f6cd100"
+    paxos.dev/defaults: "0.9"
+    paxos.dev/applied-hash: dd5e2bcfe97fe5ed
   labels:
     paxos.dev/cluster: paxos
     paxos.dev/role: acceptor
@@ -46,7 +47,8 @@ metadata:
   annotations:
     argocd.argoproj.io/sync-options: "Prune=false,Delete=false"
     paxos.dev/acceptors: "3"
-    paxos.dev/applied-hash: d15707a0c8414aa0
+    paxos.dev/defaults: "0.9"
+    paxos.dev/applied-hash: "64310e677381eb56"
   labels:
     paxos.dev/cluster: paxos
     paxos.dev/role: acceptor
@@ -67,7 +69,8 @@ metadata:
   annotations:
     argocd.argoproj.io/sync-options: "Prune=false,Delete=false"
     paxos.dev/acceptors: "3"
-    paxos.dev/applied-hash: "8691d084b85c6d46"
+    paxos.dev/defaults: "0.9"
+    paxos.dev/applied-hash: "86f8ba8aa9853c5f"
   labels:
     paxos.dev/cluster: paxos
     paxos.dev/role: acceptor
@@ -87,7 +90,8 @@ kind: PersistentVolumeClaim
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: "Prune=false,Delete=false"
-    paxos.dev/applied-hash: "6f70cd9024dbcf14"
+    paxos.dev/defaults: "0.9"
+    paxos.dev/applied-hash: "7a2334308c2b2969"
   labels:
     paxos.dev/cluster: paxos
     paxos.dev/role: learner
@@ -107,7 +111,8 @@ kind: PersistentVolumeClaim
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: "Prune=false,Delete=false"
-    paxos.dev/applied-hash: "780ae697b961c862"
+    paxos.dev/defaults: "0.9"
+    paxos.dev/applied-hash: dabcea9231a9ceac
   labels:
     paxos.dev/cluster: paxos
     paxos.dev/role: learner
@@ -387,7 +392,7 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   annotations:
-    paxos.dev/applied-hash: "0ab09d551aa01242"
+    paxos.dev/applied-hash: "2a191dbbe6b975f0"
   labels:
     app.kubernetes.io/name: paxos-node
     app.kubernetes.io/instance: paxos
@@ -419,7 +424,7 @@ spec:
     metadata:
       annotations:
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: tmp
-        paxos.dev/template-hash: "7b8c5123a22eb76a"
+        paxos.dev/template-hash: bb2323b620e620e2
       labels:
         app.kubernetes.io/name: paxos-node
         app.kubernetes.io/instance: paxos
@@ -479,8 +484,6 @@ spec:
           value: periodic
         - name: PAXOS_AUTO_COMPACTION_RETENTION
           value: "1h"
-        - name: PAXOS_TRIM_COPIES
-          value: "2"
         - name: PAXOS_GOSSIP_PROBE_INTERVAL_MILLISECONDS
           value: "500"
         - name: PAXOS_GOSSIP_ACK_TIMEOUT_MILLISECONDS
@@ -574,7 +577,7 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   annotations:
-    paxos.dev/applied-hash: "8f0233a92f6ab642"
+    paxos.dev/applied-hash: "27c1564d167f19b3"
   labels:
     app.kubernetes.io/name: paxos-node
     app.kubernetes.io/instance: paxos
@@ -606,7 +609,7 @@ spec:
     metadata:
       annotations:
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: tmp
-        paxos.dev/template-hash: eb2f7cbcd198cd63
+        paxos.dev/template-hash: fae997662001deb7
       labels:
         app.kubernetes.io/name: paxos-node
         app.kubernetes.io/instance: paxos
@@ -666,8 +669,6 @@ spec:
           value: periodic
         - name: PAXOS_AUTO_COMPACTION_RETENTION
           value: "1h"
-        - name: PAXOS_TRIM_COPIES
-          value: "2"
         - name: PAXOS_GOSSIP_PROBE_INTERVAL_MILLISECONDS
           value: "500"
         - name: PAXOS_GOSSIP_ACK_TIMEOUT_MILLISECONDS
@@ -761,7 +762,7 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   annotations:
-    paxos.dev/applied-hash: e9a1dc218551553a
+    paxos.dev/applied-hash: fded0b9b35ad8315
   labels:
     app.kubernetes.io/name: paxos-node
     app.kubernetes.io/instance: paxos
@@ -793,7 +794,7 @@ spec:
     metadata:
       annotations:
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: tmp
-        paxos.dev/template-hash: ffb567df62faf400
+        paxos.dev/template-hash: dfc87e39b7eaba54
       labels:
         app.kubernetes.io/name: paxos-node
         app.kubernetes.io/instance: paxos
@@ -853,8 +854,6 @@ spec:
           value: periodic
         - name: PAXOS_AUTO_COMPACTION_RETENTION
           value: "1h"
-        - name: PAXOS_TRIM_COPIES
-          value: "2"
         - name: PAXOS_GOSSIP_PROBE_INTERVAL_MILLISECONDS
           value: "500"
         - name: PAXOS_GOSSIP_ACK_TIMEOUT_MILLISECONDS
@@ -948,7 +947,7 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   annotations:
-    paxos.dev/applied-hash: e1093df2d95fc63a
+    paxos.dev/applied-hash: d11248fbb9e475c7
   labels:
     app.kubernetes.io/name: paxos-node
     app.kubernetes.io/instance: paxos
@@ -980,7 +979,7 @@ spec:
     metadata:
       annotations:
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: tmp
-        paxos.dev/template-hash: be1071b128c68680
+        paxos.dev/template-hash: "078a42ed762d1a8f"
       labels:
         app.kubernetes.io/name: paxos-node
         app.kubernetes.io/instance: paxos
@@ -1032,8 +1031,6 @@ spec:
           value: periodic
         - name: PAXOS_AUTO_COMPACTION_RETENTION
           value: "1h"
-        - name: PAXOS_TRIM_COPIES
-          value: "2"
         - name: PAXOS_GOSSIP_PROBE_INTERVAL_MILLISECONDS
           value: "500"
         - name: PAXOS_GOSSIP_ACK_TIMEOUT_MILLISECONDS
@@ -1130,7 +1127,7 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   annotations:
-    paxos.dev/applied-hash: "28075e8b9c876502"
+    paxos.dev/applied-hash: "7f76bc34e4d41074"
   labels:
     app.kubernetes.io/name: paxos-node
     app.kubernetes.io/instance: paxos
@@ -1162,7 +1159,7 @@ spec:
     metadata:
       annotations:
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: tmp
-        paxos.dev/template-hash: "0ecf49b3feeb69fd"
+        paxos.dev/template-hash: e714b8dfb16cb6e1
       labels:
         app.kubernetes.io/name: paxos-node
         app.kubernetes.io/instance: paxos
@@ -1216,8 +1213,6 @@ spec:
           value: periodic
         - name: PAXOS_AUTO_COMPACTION_RETENTION
           value: "1h"
-        - name: PAXOS_TRIM_COPIES
-          value: "2"
         - name: PAXOS_GOSSIP_PROBE_INTERVAL_MILLISECONDS
           value: "500"
         - name: PAXOS_GOSSIP_ACK_TIMEOUT_MILLISECONDS
@@ -1325,7 +1320,7 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   annotations:
-    paxos.dev/applied-hash: "0ebdb86509f682c6"
+    paxos.dev/applied-hash: d79162dad01f4fca
   labels:
     app.kubernetes.io/name: paxos-node
     app.kubernetes.io/instance: paxos
@@ -1357,7 +1352,7 @@ spec:
     metadata:
       annotations:
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: tmp
-        paxos.dev/template-hash: "0b368ad5cb6f76d2"
+        paxos.dev/template-hash: "5569d2005dad459c"
       labels:
         app.kubernetes.io/name: paxos-node
         app.kubernetes.io/instance: paxos
@@ -1414,8 +1409,6 @@ spec:
           value: periodic
         - name: PAXOS_AUTO_COMPACTION_RETENTION
           value: "1h"
-        - name: PAXOS_TRIM_COPIES
-          value: "2"
         - name: PAXOS_GOSSIP_PROBE_INTERVAL_MILLISECONDS
           value: "500"
         - name: PAXOS_GOSSIP_ACK_TIMEOUT_MILLISECONDS

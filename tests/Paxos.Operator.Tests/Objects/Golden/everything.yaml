@@ -47,7 +47,8 @@ metadata:
   annotations:
     argocd.argoproj.io/sync-options: "Prune=false,Delete=false"
     paxos.dev/acceptors: "4"
-    paxos.dev/applied-hash: e6fd04902f53c2bf
+    paxos.dev/defaults: "0.9"
+    paxos.dev/applied-hash: "5c745e0fc1734756"
   labels:
     paxos.dev/cluster: everything
     paxos.dev/role: acceptor
@@ -76,7 +77,8 @@ metadata:
   annotations:
     argocd.argoproj.io/sync-options: "Prune=false,Delete=false"
     paxos.dev/acceptors: "4"
-    paxos.dev/applied-hash: "7b0daadfb1e68d5a"
+    paxos.dev/defaults: "0.9"
+    paxos.dev/applied-hash: "9fb7fc8480dee0c9"
   labels:
     paxos.dev/cluster: everything
     paxos.dev/role: acceptor
@@ -105,7 +107,8 @@ metadata:
   annotations:
     argocd.argoproj.io/sync-options: "Prune=false,Delete=false"
     paxos.dev/acceptors: "4"
-    paxos.dev/applied-hash: "14a1a160600cfe9a"
+    paxos.dev/defaults: "0.9"
+    paxos.dev/applied-hash: "63ef86150342a311"
   labels:
     paxos.dev/cluster: everything
     paxos.dev/role: acceptor
@@ -134,7 +137,8 @@ metadata:
   annotations:
     argocd.argoproj.io/sync-options: "Prune=false,Delete=false"
     paxos.dev/acceptors: "4"
-    paxos.dev/applied-hash: a66a6b82406a85ac
+    paxos.dev/defaults: "0.9"
+    paxos.dev/applied-hash: a8e732cb720a8fdf
   labels:
     paxos.dev/cluster: everything
     paxos.dev/role: acceptor
@@ -162,7 +166,8 @@ kind: PersistentVolumeClaim
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: "Prune=false,Delete=false"
-    paxos.dev/applied-hash: "5678c2aeda44b0c7"
+    paxos.dev/defaults: "0.9"
+    paxos.dev/applied-hash: ddb97a3e96214880
   labels:
     paxos.dev/cluster: everything
     paxos.dev/role: learner
@@ -190,7 +195,8 @@ kind: PersistentVolumeClaim
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: "Prune=false,Delete=false"
-    paxos.dev/applied-hash: "83ce70369688ef29"
+    paxos.dev/defaults: "0.9"
+    paxos.dev/applied-hash: "98456f0fcd3380f0"
   labels:
     paxos.dev/cluster: everything
     paxos.dev/role: learner
@@ -218,7 +224,8 @@ kind: PersistentVolumeClaim
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: "Prune=false,Delete=false"
-    paxos.dev/applied-hash: "61e576389740bb8e"
+    paxos.dev/defaults: "0.9"
+    paxos.dev/applied-hash: "8fc5800d664f7761"
   labels:
     paxos.dev/cluster: everything
     paxos.dev/role: learner

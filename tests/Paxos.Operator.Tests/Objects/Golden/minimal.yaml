@@ -25,7 +25,8 @@ metadata:
   annotations:
     argocd.argoproj.io/sync-options: "Prune=false,Delete=false"
     paxos.dev/acceptors: "3"
-    paxos.dev/applied-hash: "0e9c0c485bd75f6b"
+    paxos.dev/defaults: "0.9"
+    paxos.dev/applied-hash: "3f7e4e14326844c4"
   labels:
     paxos.dev/cluster: minimal
     paxos.dev/role: acceptor
@@ -46,7 +47,8 @@ metadata:
   annotations:
     argocd.argoproj.io/sync-options: "Prune=false,Delete=false"
     paxos.dev/acceptors: "3"
-    paxos.dev/applied-hash: "6aa2e08243c68744"
+    paxos.dev/defaults: "0.9"
+    paxos.dev/applied-hash: "4aa9beb5fb7d058e"
   labels:
     paxos.dev/cluster: minimal
     paxos.dev/role: acceptor
@@ -67,7 +69,8 @@ metadata:
   annotations:
     argocd.argoproj.io/sync-options: "Prune=false,Delete=false"
     paxos.dev/acceptors: "3"
-    paxos.dev/applied-hash: "7e92c35eef66c923"
+    paxos.dev/defaults: "0.9"
+    paxos.dev/applied-hash: "121206f244d9c0fd"
   labels:
     paxos.dev/cluster: minimal
     paxos.dev/role: acceptor
@@ -87,7 +90,8 @@ kind: PersistentVolumeClaim
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: "Prune=false,Delete=false"
-    paxos.dev/applied-hash: "689767d4ed1596b1"
+    paxos.dev/defaults: "0.9"
+    paxos.dev/applied-hash: "4b246ccba1b60ae6"
   labels:
     paxos.dev/cluster: minimal
     paxos.dev/role: learner
@@ -107,7 +111,8 @@ kind: PersistentVolumeClaim
 metadata:
   annotations:
     argocd.argoproj.io/sync-options: "Prune=false,Delete=false"
-    paxos.dev/applied-hash: c83dfd120f2d2056
+    paxos.dev/defaults: "0.9"
+    paxos.dev/applied-hash: e952d111d5aa2698
   labels:
     paxos.dev/cluster: minimal
     paxos.dev/role: learner
@@ -387,7 +392,7 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   annotations:
-    paxos.dev/applied-hash: e9b02a6dd4743b41
+    paxos.dev/applied-hash: "67a8a26eb3f980a1"
   labels:
     app.kubernetes.io/name: paxos-node
     app.kubernetes.io/instance: minimal
@@ -419,7 +424,7 @@ spec:
     metadata:
       annotations:
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: tmp
-        paxos.dev/template-hash: "0e392300935a4035"
+        paxos.dev/template-hash: e612f74e1f220029
       labels:
         app.kubernetes.io/name: paxos-node
         app.kubernetes.io/instance: minimal
@@ -471,16 +476,12 @@ spec:
           value: "64"
         - name: PAXOS_SNAPSHOT_MEBIBYTES
           value: "64"
-        - name: PAXOS_QUOTA_MEBIBYTES
-          value: "2048"
         - name: PAXOS_QUOTA_COMPACTION
           value: "true"
         - name: PAXOS_AUTO_COMPACTION_MODE
           value: periodic
         - name: PAXOS_AUTO_COMPACTION_RETENTION
           value: "1h"
-        - name: PAXOS_TRIM_COPIES
-          value: "2"
         - name: PAXOS_GOSSIP_PROBE_INTERVAL_MILLISECONDS
           value: "500"
         - name: PAXOS_GOSSIP_ACK_TIMEOUT_MILLISECONDS
@@ -525,9 +526,11 @@ spec:
         - resourceName: memory
           restartPolicy: RestartContainer
         resources:
+          limits:
+            memory: "512Mi"
           requests:
             cpu: "100m"
-            memory: "128Mi"
+            memory: "256Mi"
         securityContext:
           allowPrivilegeEscalation: false
           capabilities:
@@ -572,7 +575,7 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   annotations:
-    paxos.dev/applied-hash: "34fa268a26925deb"
+    paxos.dev/applied-hash: ebb87b6d59155059
   labels:
     app.kubernetes.io/name: paxos-node
     app.kubernetes.io/instance: minimal
@@ -604,7 +607,7 @@ spec:
     metadata:
       annotations:
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: tmp
-        paxos.dev/template-hash: "4fb7e09963ba0015"
+        paxos.dev/template-hash: b435472d6d854953
       labels:
         app.kubernetes.io/name: paxos-node
         app.kubernetes.io/instance: minimal
@@ -656,16 +659,12 @@ spec:
           value: "64"
         - name: PAXOS_SNAPSHOT_MEBIBYTES
           value: "64"
-        - name: PAXOS_QUOTA_MEBIBYTES
-          value: "2048"
         - name: PAXOS_QUOTA_COMPACTION
           value: "true"
         - name: PAXOS_AUTO_COMPACTION_MODE
           value: periodic
         - name: PAXOS_AUTO_COMPACTION_RETENTION
           value: "1h"
-        - name: PAXOS_TRIM_COPIES
-          value: "2"
         - name: PAXOS_GOSSIP_PROBE_INTERVAL_MILLISECONDS
           value: "500"
         - name: PAXOS_GOSSIP_ACK_TIMEOUT_MILLISECONDS
@@ -710,9 +709,11 @@ spec:
         - resourceName: memory
           restartPolicy: RestartContainer
         resources:
+          limits:
+            memory: "512Mi"
           requests:
             cpu: "100m"
-            memory: "128Mi"
+            memory: "256Mi"
         securityContext:
           allowPrivilegeEscalation: false
           capabilities:
@@ -757,7 +758,7 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   annotations:
-    paxos.dev/applied-hash: c3985d3b85f46e20
+    paxos.dev/applied-hash: "02c059664ea5d3dd"
   labels:
     app.kubernetes.io/name: paxos-node
     app.kubernetes.io/instance: minimal
@@ -789,7 +790,7 @@ spec:
     metadata:
       annotations:
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: tmp
-        paxos.dev/template-hash: "52d61a7bea4d5291"
+        paxos.dev/template-hash: "67ae94a3805856ee"
       labels:
         app.kubernetes.io/name: paxos-node
         app.kubernetes.io/instance: minimal
@@ -841,16 +842,12 @@ spec:
           value: "64"
         - name: PAXOS_SNAPSHOT_MEBIBYTES
           value: "64"
-        - name: PAXOS_QUOTA_MEBIBYTES
-          value: "2048"
         - name: PAXOS_QUOTA_COMPACTION
           value: "true"
         - name: PAXOS_AUTO_COMPACTION_MODE
           value: periodic
         - name: PAXOS_AUTO_COMPACTION_RETENTION
           value: "1h"
-        - name: PAXOS_TRIM_COPIES
-          value: "2"
         - name: PAXOS_GOSSIP_PROBE_INTERVAL_MILLISECONDS
           value: "500"
         - name: PAXOS_GOSSIP_ACK_TIMEOUT_MILLISECONDS
@@ -895,9 +892,11 @@ spec:
         - resourceName: memory
           restartPolicy: RestartContainer
         resources:
+          limits:
+            memory: "512Mi"
           requests:
             cpu: "100m"
-            memory: "128Mi"
+            memory: "256Mi"
         securityContext:
           allowPrivilegeEscalation: false
           capabilities:
@@ -942,7 +941,7 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   annotations:
-    paxos.dev/applied-hash: "38968462233113da"
+    paxos.dev/applied-hash: "31049077e1eeedde"
   labels:
     app.kubernetes.io/name: paxos-node
     app.kubernetes.io/instance: minimal
@@ -974,7 +973,7 @@ spec:
     metadata:
       annotations:
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: tmp
-        paxos.dev/template-hash: "21b8f9cf23fd46e4"
+        paxos.dev/template-hash: fbd6f12aa578d553
       labels:
         app.kubernetes.io/name: paxos-node
         app.kubernetes.io/instance: minimal
@@ -1018,16 +1017,12 @@ spec:
           value: "64"
         - name: PAXOS_SNAPSHOT_MEBIBYTES
           value: "64"
-        - name: PAXOS_QUOTA_MEBIBYTES
-          value: "2048"
         - name: PAXOS_QUOTA_COMPACTION
           value: "true"
         - name: PAXOS_AUTO_COMPACTION_MODE
           value: periodic
         - name: PAXOS_AUTO_COMPACTION_RETENTION
           value: "1h"
-        - name: PAXOS_TRIM_COPIES
-          value: "2"
         - name: PAXOS_GOSSIP_PROBE_INTERVAL_MILLISECONDS
           value: "500"
         - name: PAXOS_GOSSIP_ACK_TIMEOUT_MILLISECONDS
@@ -1072,9 +1067,11 @@ spec:
         - resourceName: memory
           restartPolicy: RestartContainer
         resources:
+          limits:
+            memory: "512Mi"
           requests:
             cpu: "100m"
-            memory: "128Mi"
+            memory: "256Mi"
         securityContext:
           allowPrivilegeEscalation: false
           capabilities:
@@ -1122,7 +1119,7 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   annotations:
-    paxos.dev/applied-hash: a833e5534dee4ab0
+    paxos.dev/applied-hash: deb755f1b8183e4d
   labels:
     app.kubernetes.io/name: paxos-node
     app.kubernetes.io/instance: minimal
@@ -1154,7 +1151,7 @@ spec:
     metadata:
       annotations:
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: tmp
-        paxos.dev/template-hash: d5596efe24410d17
+        paxos.dev/template-hash: "47c4f9999d421454"
       labels:
         app.kubernetes.io/name: paxos-node
         app.kubernetes.io/instance: minimal
@@ -1200,16 +1197,12 @@ spec:
           value: "64"
         - name: PAXOS_SNAPSHOT_MEBIBYTES
           value: "64"
-        - name: PAXOS_QUOTA_MEBIBYTES
-          value: "2048"
         - name: PAXOS_QUOTA_COMPACTION
           value: "true"
         - name: PAXOS_AUTO_COMPACTION_MODE
           value: periodic
         - name: PAXOS_AUTO_COMPACTION_RETENTION
           value: "1h"
-        - name: PAXOS_TRIM_COPIES
-          value: "2"
         - name: PAXOS_GOSSIP_PROBE_INTERVAL_MILLISECONDS
           value: "500"
         - name: PAXOS_GOSSIP_ACK_TIMEOUT_MILLISECONDS
@@ -1254,9 +1247,11 @@ spec:
         - resourceName: memory
           restartPolicy: RestartContainer
         resources:
+          limits:
+            memory: "1Gi"
           requests:
             cpu: "100m"
-            memory: "128Mi"
+            memory: "1Gi"
         securityContext:
           allowPrivilegeEscalation: false
           capabilities:
@@ -1315,7 +1310,7 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   annotations:
-    paxos.dev/applied-hash: "35b7b7ddb95e2b7f"
+    paxos.dev/applied-hash: "6d1c9f5422061901"
   labels:
     app.kubernetes.io/name: paxos-node
     app.kubernetes.io/instance: minimal
@@ -1347,7 +1342,7 @@ spec:
     metadata:
       annotations:
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: tmp
-        paxos.dev/template-hash: "1527ba6acd0abd45"
+        paxos.dev/template-hash: "89b72c668755d073"
       labels:
         app.kubernetes.io/name: paxos-node
         app.kubernetes.io/instance: minimal
@@ -1396,16 +1391,12 @@ spec:
           value: "64"
         - name: PAXOS_SNAPSHOT_MEBIBYTES
           value: "64"
-        - name: PAXOS_QUOTA_MEBIBYTES
-          value: "2048"
         - name: PAXOS_QUOTA_COMPACTION
           value: "true"
         - name: PAXOS_AUTO_COMPACTION_MODE
           value: periodic
         - name: PAXOS_AUTO_COMPACTION_RETENTION
           value: "1h"
-        - name: PAXOS_TRIM_COPIES
-          value: "2"
         - name: PAXOS_GOSSIP_PROBE_INTERVAL_MILLISECONDS
           value: "500"
         - name: PAXOS_GOSSIP_ACK_TIMEOUT_MILLISECONDS
@@ -1457,9 +1448,11 @@ spec:
         - resourceName: memory
           restartPolicy: RestartContainer
         resources:
+          limits:
+            memory: "512Mi"
           requests:
             cpu: "100m"
-            memory: "128Mi"
+            memory: "256Mi"
         securityContext:
           allowPrivilegeEscalation: false
           capabilities:

@@ -9,5 +9,7 @@ spec:
   acceptors:
     storage:
       size: 1Gi
+  learners:
+    replicas: 2
   placement:
     learnerNodes: [a, b, c]

@@ -8,6 +8,8 @@ spec:
     repository: paxos-node
   acceptors:
     resources:
+      requests:
+        memory: 128Mi
       limits:
         memory: 127Mi
     storage:

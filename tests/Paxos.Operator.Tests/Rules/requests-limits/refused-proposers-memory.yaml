@@ -11,5 +11,7 @@ spec:
       size: 1Gi
   proposers:
     resources:
+      requests:
+        memory: 128Mi
       limits:
         memory: 127Mi

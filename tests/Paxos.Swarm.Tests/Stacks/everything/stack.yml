@@ -83,6 +83,7 @@ services:
         example.com/tier: store
         team: storage
         paxos.dev/quotas: enabled
+        paxos.dev/defaults: "0.9"
       placement:
         constraints:
         - "node.labels.disk == nvme"
@@ -188,6 +189,7 @@ services:
         example.com/tier: store
         team: storage
         paxos.dev/quotas: enabled
+        paxos.dev/defaults: "0.9"
       placement:
         constraints:
         - "node.labels.disk == nvme"
@@ -293,6 +295,7 @@ services:
         example.com/tier: store
         team: storage
         paxos.dev/quotas: enabled
+        paxos.dev/defaults: "0.9"
       placement:
         constraints:
         - "node.labels.disk == nvme"
@@ -402,6 +405,7 @@ services:
         example.com/tier: store
         team: storage
         paxos.dev/quotas: enabled
+        paxos.dev/defaults: "0.9"
       placement:
         constraints:
         - "node.hostname == n1"
@@ -512,6 +516,7 @@ services:
         example.com/tier: store
         team: storage
         paxos.dev/quotas: enabled
+        paxos.dev/defaults: "0.9"
       placement:
         constraints:
         - "node.hostname == n2"
@@ -622,6 +627,7 @@ services:
         example.com/tier: store
         team: storage
         paxos.dev/quotas: enabled
+        paxos.dev/defaults: "0.9"
       placement:
         constraints:
         - "node.hostname == n3"
@@ -732,6 +738,7 @@ services:
         example.com/tier: store
         team: storage
         paxos.dev/quotas: enabled
+        paxos.dev/defaults: "0.9"
       placement:
         constraints:
         - "node.hostname == n4"
@@ -880,6 +887,7 @@ services:
         example.com/tier: store
         team: storage
         paxos.dev/quotas: enabled
+        paxos.dev/defaults: "0.9"
       placement:
         constraints:
         - "node.hostname == n1"
@@ -1028,6 +1036,7 @@ services:
         example.com/tier: store
         team: storage
         paxos.dev/quotas: enabled
+        paxos.dev/defaults: "0.9"
       placement:
         constraints:
         - "node.hostname == n2"
@@ -1176,6 +1185,7 @@ services:
         example.com/tier: store
         team: storage
         paxos.dev/quotas: enabled
+        paxos.dev/defaults: "0.9"
       placement:
         constraints:
         - "node.hostname == n3"
@@ -1310,6 +1320,7 @@ services:
         example.com/tier: store
         team: storage
         paxos.dev/quotas: enabled
+        paxos.dev/defaults: "0.9"
       placement:
         constraints:
         - "node.labels.disk == nvme"
@@ -1443,6 +1454,7 @@ services:
         example.com/tier: store
         team: storage
         paxos.dev/quotas: enabled
+        paxos.dev/defaults: "0.9"
       placement:
         constraints:
         - "node.labels.disk == nvme"
@@ -1576,6 +1588,7 @@ services:
         example.com/tier: store
         team: storage
         paxos.dev/quotas: enabled
+        paxos.dev/defaults: "0.9"
       placement:
         constraints:
         - "node.labels.disk == nvme"
@@ -1709,6 +1722,7 @@ services:
         example.com/tier: store
         team: storage
         paxos.dev/quotas: enabled
+        paxos.dev/defaults: "0.9"
       placement:
         constraints:
         - "node.labels.disk == nvme"

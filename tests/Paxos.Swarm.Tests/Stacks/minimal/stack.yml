@@ -18,11 +18,9 @@ services:
       PAXOS_ELECTION_MAXIMUM_MILLISECONDS: "1000"
       PAXOS_JOURNAL_SEGMENT_MEBIBYTES: "64"
       PAXOS_SNAPSHOT_MEBIBYTES: "64"
-      PAXOS_QUOTA_MEBIBYTES: "2048"
       PAXOS_QUOTA_COMPACTION: "true"
       PAXOS_AUTO_COMPACTION_MODE: periodic
       PAXOS_AUTO_COMPACTION_RETENTION: "1h"
-      PAXOS_TRIM_COPIES: "2"
       PAXOS_GOSSIP_PROBE_INTERVAL_MILLISECONDS: "500"
       PAXOS_GOSSIP_ACK_TIMEOUT_MILLISECONDS: "200"
       PAXOS_GOSSIP_INDIRECT_PROBES: "2"
@@ -63,10 +61,13 @@ services:
         paxos.dev/role: proposer
         paxos.dev/node: proposer1
         paxos.dev/version: "0.9.0"
+        paxos.dev/defaults: "0.9"
       resources:
+        limits:
+          memory: "512M"
         reservations:
           cpus: "0.1"
-          memory: "128M"
+          memory: "256M"
       restart_policy:
         condition: any
         delay: "1s"
@@ -96,11 +97,9 @@ services:
       PAXOS_ELECTION_MAXIMUM_MILLISECONDS: "1000"
       PAXOS_JOURNAL_SEGMENT_MEBIBYTES: "64"
       PAXOS_SNAPSHOT_MEBIBYTES: "64"
-      PAXOS_QUOTA_MEBIBYTES: "2048"
       PAXOS_QUOTA_COMPACTION: "true"
       PAXOS_AUTO_COMPACTION_MODE: periodic
       PAXOS_AUTO_COMPACTION_RETENTION: "1h"
-      PAXOS_TRIM_COPIES: "2"
       PAXOS_GOSSIP_PROBE_INTERVAL_MILLISECONDS: "500"
       PAXOS_GOSSIP_ACK_TIMEOUT_MILLISECONDS: "200"
       PAXOS_GOSSIP_INDIRECT_PROBES: "2"
@@ -141,10 +140,13 @@ services:
         paxos.dev/role: proposer
         paxos.dev/node: proposer2
         paxos.dev/version: "0.9.0"
+        paxos.dev/defaults: "0.9"
       resources:
+        limits:
+          memory: "512M"
         reservations:
           cpus: "0.1"
-          memory: "128M"
+          memory: "256M"
       restart_policy:
         condition: any
         delay: "1s"
@@ -175,11 +177,9 @@ services:
       PAXOS_ELECTION_MAXIMUM_MILLISECONDS: "1000"
       PAXOS_JOURNAL_SEGMENT_MEBIBYTES: "64"
       PAXOS_SNAPSHOT_MEBIBYTES: "64"
-      PAXOS_QUOTA_MEBIBYTES: "2048"
       PAXOS_QUOTA_COMPACTION: "true"
       PAXOS_AUTO_COMPACTION_MODE: periodic
       PAXOS_AUTO_COMPACTION_RETENTION: "1h"
-      PAXOS_TRIM_COPIES: "2"
       PAXOS_GOSSIP_PROBE_INTERVAL_MILLISECONDS: "500"
       PAXOS_GOSSIP_ACK_TIMEOUT_MILLISECONDS: "200"
       PAXOS_GOSSIP_INDIRECT_PROBES: "2"
@@ -224,13 +224,16 @@ services:
         paxos.dev/role: acceptor
         paxos.dev/node: acceptor1
         paxos.dev/version: "0.9.0"
+        paxos.dev/defaults: "0.9"
       placement:
         constraints:
         - "node.labels.minimal.acceptor1 == true"
       resources:
+        limits:
+          memory: "512M"
         reservations:
           cpus: "0.1"
-          memory: "128M"
+          memory: "256M"
       restart_policy:
         condition: any
         delay: "1s"
@@ -261,11 +264,9 @@ services:
       PAXOS_ELECTION_MAXIMUM_MILLISECONDS: "1000"
       PAXOS_JOURNAL_SEGMENT_MEBIBYTES: "64"
       PAXOS_SNAPSHOT_MEBIBYTES: "64"
-      PAXOS_QUOTA_MEBIBYTES: "2048"
       PAXOS_QUOTA_COMPACTION: "true"
       PAXOS_AUTO_COMPACTION_MODE: periodic
       PAXOS_AUTO_COMPACTION_RETENTION: "1h"
-      PAXOS_TRIM_COPIES: "2"
       PAXOS_GOSSIP_PROBE_INTERVAL_MILLISECONDS: "500"
       PAXOS_GOSSIP_ACK_TIMEOUT_MILLISECONDS: "200"
       PAXOS_GOSSIP_INDIRECT_PROBES: "2"
@@ -310,13 +311,16 @@ services:
         paxos.dev/role: acceptor
         paxos.dev/node: acceptor2
         paxos.dev/version: "0.9.0"
+        paxos.dev/defaults: "0.9"
       placement:
         constraints:
         - "node.labels.minimal.acceptor2 == true"
       resources:
+        limits:
+          memory: "512M"
         reservations:
           cpus: "0.1"
-          memory: "128M"
+          memory: "256M"
       restart_policy:
         condition: any
         delay: "1s"
@@ -347,11 +351,9 @@ services:
       PAXOS_ELECTION_MAXIMUM_MILLISECONDS: "1000"
       PAXOS_JOURNAL_SEGMENT_MEBIBYTES: "64"
       PAXOS_SNAPSHOT_MEBIBYTES: "64"
-      PAXOS_QUOTA_MEBIBYTES: "2048"
       PAXOS_QUOTA_COMPACTION: "true"
       PAXOS_AUTO_COMPACTION_MODE: periodic
       PAXOS_AUTO_COMPACTION_RETENTION: "1h"
-      PAXOS_TRIM_COPIES: "2"
       PAXOS_GOSSIP_PROBE_INTERVAL_MILLISECONDS: "500"
       PAXOS_GOSSIP_ACK_TIMEOUT_MILLISECONDS: "200"
       PAXOS_GOSSIP_INDIRECT_PROBES: "2"
@@ -396,13 +398,16 @@ services:
         paxos.dev/role: acceptor
         paxos.dev/node: acceptor3
         paxos.dev/version: "0.9.0"
+        paxos.dev/defaults: "0.9"
       placement:
         constraints:
         - "node.labels.minimal.acceptor3 == true"
       resources:
+        limits:
+          memory: "512M"
         reservations:
           cpus: "0.1"
-          memory: "128M"
+          memory: "256M"
       restart_policy:
         condition: any
         delay: "1s"
@@ -433,11 +438,9 @@ services:
       PAXOS_ELECTION_MAXIMUM_MILLISECONDS: "1000"
       PAXOS_JOURNAL_SEGMENT_MEBIBYTES: "64"
       PAXOS_SNAPSHOT_MEBIBYTES: "64"
-      PAXOS_QUOTA_MEBIBYTES: "2048"
       PAXOS_QUOTA_COMPACTION: "true"
       PAXOS_AUTO_COMPACTION_MODE: periodic
       PAXOS_AUTO_COMPACTION_RETENTION: "1h"
-      PAXOS_TRIM_COPIES: "2"
       PAXOS_GOSSIP_PROBE_INTERVAL_MILLISECONDS: "500"
       PAXOS_GOSSIP_ACK_TIMEOUT_MILLISECONDS: "200"
       PAXOS_GOSSIP_INDIRECT_PROBES: "2"
@@ -482,13 +485,16 @@ services:
         paxos.dev/role: learner
         paxos.dev/node: learner1
         paxos.dev/version: "0.9.0"
+        paxos.dev/defaults: "0.9"
       placement:
         constraints:
         - "node.labels.minimal.learner1 == true"
       resources:
+        limits:
+          memory: "1024M"
         reservations:
           cpus: "0.1"
-          memory: "128M"
+          memory: "1024M"
       restart_policy:
         condition: any
         delay: "1s"
@@ -519,11 +525,9 @@ services:
       PAXOS_ELECTION_MAXIMUM_MILLISECONDS: "1000"
       PAXOS_JOURNAL_SEGMENT_MEBIBYTES: "64"
       PAXOS_SNAPSHOT_MEBIBYTES: "64"
-      PAXOS_QUOTA_MEBIBYTES: "2048"
       PAXOS_QUOTA_COMPACTION: "true"
       PAXOS_AUTO_COMPACTION_MODE: periodic
       PAXOS_AUTO_COMPACTION_RETENTION: "1h"
-      PAXOS_TRIM_COPIES: "2"
       PAXOS_GOSSIP_PROBE_INTERVAL_MILLISECONDS: "500"
       PAXOS_GOSSIP_ACK_TIMEOUT_MILLISECONDS: "200"
       PAXOS_GOSSIP_INDIRECT_PROBES: "2"
@@ -568,13 +572,16 @@ services:
         paxos.dev/role: learner
         paxos.dev/node: learner2
         paxos.dev/version: "0.9.0"
+        paxos.dev/defaults: "0.9"
       placement:
         constraints:
         - "node.labels.minimal.learner2 == true"
       resources:
+        limits:
+          memory: "1024M"
         reservations:
           cpus: "0.1"
-          memory: "128M"
+          memory: "1024M"
       restart_policy:
         condition: any
         delay: "1s"
@@ -604,11 +611,9 @@ services:
       PAXOS_ELECTION_MAXIMUM_MILLISECONDS: "1000"
       PAXOS_JOURNAL_SEGMENT_MEBIBYTES: "64"
       PAXOS_SNAPSHOT_MEBIBYTES: "64"
-      PAXOS_QUOTA_MEBIBYTES: "2048"
       PAXOS_QUOTA_COMPACTION: "true"
       PAXOS_AUTO_COMPACTION_MODE: periodic
       PAXOS_AUTO_COMPACTION_RETENTION: "1h"
-      PAXOS_TRIM_COPIES: "2"
       PAXOS_GOSSIP_PROBE_INTERVAL_MILLISECONDS: "500"
       PAXOS_GOSSIP_ACK_TIMEOUT_MILLISECONDS: "200"
       PAXOS_GOSSIP_INDIRECT_PROBES: "2"
@@ -652,10 +657,13 @@ services:
         paxos.dev/role: client
         paxos.dev/node: client1
         paxos.dev/version: "0.9.0"
+        paxos.dev/defaults: "0.9"
       resources:
+        limits:
+          memory: "512M"
         reservations:
           cpus: "0.1"
-          memory: "128M"
+          memory: "256M"
       restart_policy:
         condition: any
         delay: "1s"
@@ -685,11 +693,9 @@ services:
       PAXOS_ELECTION_MAXIMUM_MILLISECONDS: "1000"
       PAXOS_JOURNAL_SEGMENT_MEBIBYTES: "64"
       PAXOS_SNAPSHOT_MEBIBYTES: "64"
-      PAXOS_QUOTA_MEBIBYTES: "2048"
       PAXOS_QUOTA_COMPACTION: "true"
       PAXOS_AUTO_COMPACTION_MODE: periodic
       PAXOS_AUTO_COMPACTION_RETENTION: "1h"
-      PAXOS_TRIM_COPIES: "2"
       PAXOS_GOSSIP_PROBE_INTERVAL_MILLISECONDS: "500"
       PAXOS_GOSSIP_ACK_TIMEOUT_MILLISECONDS: "200"
       PAXOS_GOSSIP_INDIRECT_PROBES: "2"
@@ -733,10 +739,13 @@ services:
         paxos.dev/role: client
         paxos.dev/node: client2
         paxos.dev/version: "0.9.0"
+        paxos.dev/defaults: "0.9"
       resources:
+        limits:
+          memory: "512M"
         reservations:
           cpus: "0.1"
-          memory: "128M"
+          memory: "256M"
       restart_policy:
         condition: any
         delay: "1s"
