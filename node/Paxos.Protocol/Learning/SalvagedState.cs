@@ -66,6 +66,7 @@ public sealed class SalvagedState : IDisposable
         var sessions = new SessionTable();
         source.Sessions.ToList().ForEach(sessions.Import);
         source.Store.Leases.ToList().ForEach(store.Add);
+        source.Store.Metadata.Quotas.ToList().ForEach(store.Add);
         foreach (var version in source.Store.ListVersions(withCompacted: true))
         {
             if (version.Place is { Address: > 0 } fileLocation && fileLocation.Address < writtenToAddress)

@@ -137,6 +137,22 @@ public sealed class ValueScenarios : IDisposable
     }
 
     [Fact]
+    public void A_salvaged_state_keeps_its_quotas_when_it_applies_a_vote()
+    {
+        cluster.Do(new SetQuotaOperation(new(Key(0), 1 << 20)));
+        cluster.Run(1_000);
+        using var salvaged = Source.Salvage()!;
+        cluster.Do(new PutOperation(Key(1), new byte[1]));
+        cluster.Run(1_000);
+
+        cluster.Node<Acceptor>("acceptor1").ReadVotes(salvaged.AppliedTo.Next, votes => Assert.True(salvaged.Apply([votes!])));
+
+        Assert.Equal(Source.AppliedTo, salvaged.AppliedTo);
+        Assert.Equal(1 << 20, Assert.Single(salvaged.ReadStore().Metadata.Quotas).BytesMax);
+        Assert.Equal(Source.Store.Revision, salvaged.ReadStore().Revision);
+    }
+
+    [Fact]
     [Trait("Rule", "W2")]
     public void W2_A_snapshot_keeps_its_files_although_a_start_cannot_use_it()
     {
