@@ -108,7 +108,7 @@ internal sealed class Paxosctl
             BackupCommand.Create(binder),
             HistoryCommand.Create(binder),
             UndoCommand.Create(binder),
-            SnapshotCommand.Create(binder, invocation.IsEtcdctl),
+            SnapshotCommand.Create(binder, invocation.IsEtcdctl ? new FolderRestore().Create(binder.Offline) : null),
             ReplicaCommand.Create(binder),
             RescueCommand.Create(binder),
             AlarmCommand.Create(binder),

@@ -1,5 +1,6 @@
 using Google.Protobuf;
 using Paxos.Backup.Format;
+using Paxos.Backup.Origins;
 using Paxos.Backup.Reading;
 using Paxos.Cli.Commands;
 using Paxos.Cli.Failures;

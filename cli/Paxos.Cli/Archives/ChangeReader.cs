@@ -1,6 +1,7 @@
 using Grpc.Core;
 using Paxos.Api.Network;
 using Paxos.Backup.Format;
+using Paxos.Backup.Origins;
 using Paxos.Backup.Reading;
 using Paxos.Cli.Commands;
 using Paxos.Cli.Connections;

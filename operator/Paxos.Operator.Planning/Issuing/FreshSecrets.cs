@@ -14,20 +14,11 @@ namespace Paxos.Operator.Planning.Issuing;
 /// <remarks>Both facts are annotations of the Secrets themselves, and so are written together with what they describe.</remarks>
 internal static class FreshSecrets
 {
-    /// <summary>On the nodes' CA, which is a cluster's first Secret, until the archive has been read: the resource's uid.</summary>
-    public const string ProvisionalAnnotation = $"{ClusterLabels.Prefix}provisional";
-
     /// <summary>
     /// On a Secret that was generated meanwhile: a hash of its random value and the resource's uid. A saved Secret never matches it,
     /// however it is put back.
     /// </summary>
     public const string GeneratedAnnotation = $"{ClusterLabels.Prefix}generated";
-
-    /// <summary>Whether the cluster is new, and an archive may have the credentials of its applications.</summary>
-    public static bool AreProvisional(PaxosCluster cluster, ObservedSecrets secrets) =>
-        secrets.Own(secrets.Names.NodesAuthority) is { } first
-            ? first.Secret.GetAnnotation(ProvisionalAnnotation) == cluster.Metadata.Uid
-            : cluster.Spec is { Tls.IsEnabled: true } and ({ Backup: not null } or { Bootstrap: not null }) && !cluster.Status.HasServed();
 
     public static bool IsFresh(PaxosCluster cluster, StoredSecret? secret) =>
         secret?.Secret.GetAnnotation(GeneratedAnnotation) is { } mark && mark == MarkOf(cluster.Metadata.Uid, secret);

@@ -33,7 +33,7 @@ internal sealed class SecretWrites(ClusterView view, PlanBuilder plan)
         }
     }
 
-    /// <summary>Writes the nodes' CA as it is, but without <see cref="FreshSecrets.ProvisionalAnnotation"/>.</summary>
+    /// <summary>Writes the nodes' CA as it is, but without <see cref="ObservedSecrets.ProvisionalAnnotation"/>.</summary>
     public void EndProvisional()
     {
         var name = view.Observed.Secrets.Names.NodesAuthority;
@@ -62,7 +62,7 @@ internal sealed class SecretWrites(ClusterView view, PlanBuilder plan)
     {
         if (write.Metadata.Name == view.Observed.Secrets.Names.NodesAuthority && view.HasProvisionalCredentials)
         {
-            Annotate(FreshSecrets.ProvisionalAnnotation, view.Cluster.Metadata.Uid);
+            Annotate(ObservedSecrets.ProvisionalAnnotation, view.Cluster.Metadata.Uid);
         }
         else if (view.HasProvisionalCredentials && IsGenerated(write.Parts))
         {

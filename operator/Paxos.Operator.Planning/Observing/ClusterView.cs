@@ -3,7 +3,6 @@ using k8s.Models;
 using Paxos.Operator.Api;
 using Paxos.Operator.Api.Nodes;
 using Paxos.Operator.Api.Resource;
-using Paxos.Operator.Planning.Issuing;
 using Paxos.Operator.Planning.Objects;
 
 namespace Paxos.Operator.Planning.Observing;
@@ -32,7 +31,7 @@ public sealed partial class ClusterView
         TlsStage = TlsMove.Decide(cluster, observed);
         Restore = RestoreProgress.Follow(cluster, observed, isFormed: cluster.Status.Initialized == true || ClusterIds.Count > 0, now);
         ArchiveSuspendedSince = ArchiveSuspension.Decide(cluster, observed, now);
-        HasProvisionalCredentials = FreshSecrets.AreProvisional(cluster, observed.Secrets);
+        HasProvisionalCredentials = observed.Secrets.AreProvisional(cluster);
 
         // New pods keep the restore source until its credentials are read.
         var restore = HasProvisionalCredentials ? null : Restore;

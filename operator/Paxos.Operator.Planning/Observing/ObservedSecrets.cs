@@ -3,12 +3,16 @@ using Paxos.Node.Protos;
 using Paxos.Operator.Api;
 using Paxos.Operator.Api.Access;
 using Paxos.Operator.Api.Certificates;
+using Paxos.Operator.Api.Resource;
 
 namespace Paxos.Operator.Planning.Observing;
 
 /// <summary>A cluster's existing Secrets, read without a cache: stale data could make the operator overwrite a CA.</summary>
 public sealed record ObservedSecrets(ClusterSecrets Names, IReadOnlyDictionary<string, StoredSecret> ByName)
 {
+    /// <summary>On the nodes' CA, which is a cluster's first Secret, until the archive has been read: the resource's uid.</summary>
+    internal const string ProvisionalAnnotation = $"{ClusterLabels.Prefix}provisional";
+
     /// <summary>For a cluster without TLS, whose Secrets are not read.</summary>
     public static ObservedSecrets None { get; } = new(new(""), new Dictionary<string, StoredSecret>());
 
@@ -24,6 +28,11 @@ public sealed record ObservedSecrets(ClusterSecrets Names, IReadOnlyDictionary<s
 
     /// <summary>Returns the CA certificates under a key of the cluster's trust bundle Secret.</summary>
     public IReadOnlyList<CertificateFacts> Trusted(string key) => Own(Names.Trust)?.Bundle(key) ?? [];
+
+    /// <summary>Whether the cluster is new, and an archive may have the credentials of its applications.</summary>
+    internal bool AreProvisional(PaxosCluster cluster) => Own(Names.NodesAuthority) is { } first
+        ? first.Secret.GetAnnotation(ProvisionalAnnotation) == cluster.Metadata.Uid
+        : cluster.Spec is { Tls.IsEnabled: true } and ({ Backup: not null } or { Bootstrap: not null }) && !cluster.Status.HasServed();
 }
 
 /// <summary>What a learner has said of the CA and the passwords in the archive.</summary>

@@ -3,7 +3,6 @@ using k8s.Models;
 using Paxos.Kubernetes;
 using Paxos.Operator.Api.Nodes;
 using Paxos.Operator.Api.Resource;
-using Paxos.Operator.Planning.Issuing;
 using Paxos.Operator.Planning.Observing;
 using Paxos.Operator.Planning.Switching;
 using Paxos.Operator.Runtime;
@@ -46,7 +45,7 @@ internal sealed class ClusterObserver(
             cancellationToken);
         observed = observed with
         {
-            Credentials = PromotedCondition.IsOpen(resource) && !FreshSecrets.AreProvisional(resource, observed.Secrets)
+            Credentials = PromotedCondition.IsOpen(resource) && !observed.Secrets.AreProvisional(resource)
                 ? null // Writes pause during a switchover, so it does not wait for a bucket.
                 : await credentials.ExchangeAsync(cluster, resource, observed, cancellationToken),
             SourceSecrets = await secrets.ReadForSourceAsync(cluster, resource.Spec, cancellationToken),

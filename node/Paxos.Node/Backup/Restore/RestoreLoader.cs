@@ -3,7 +3,6 @@ using Paxos.Backup.Origins;
 using Paxos.Backup.Reading;
 using Paxos.Backup.Storage;
 using Paxos.Node.ClientApi.Requests;
-using Paxos.Node.Clustering.Rescuing;
 using Paxos.Node.Disk;
 using Paxos.Node.EventLoop;
 using Paxos.Node.Settings;
@@ -108,7 +107,7 @@ internal sealed partial class RestoreLoader(
             await Task.Delay(PollInterval, time, cancellationToken);
         }
 
-        SnapshotUpload.DeleteFile(options);
+        UploadedFile.Delete(options);
         if (Folder is { } folder)
         {
             var movedTo = (fatalError ?? await ReadAsync(learner => folder.Check(learner.Store), cancellationToken)) is { } mismatch

@@ -3,6 +3,7 @@ using Grpc.Core;
 using Paxos.Api.Backups;
 using Paxos.Api.Files;
 using Paxos.Api.Network;
+using Paxos.Node.Backup.Restore;
 using Paxos.Node.ClientApi;
 using Paxos.Node.Disk.Linux;
 using Paxos.Node.EventLoop;
@@ -23,16 +24,6 @@ internal sealed class SnapshotUpload(AdminRelay relay, RoleReader reader, NodeOp
 
     private int runningUploads;
 
-    /// <summary>Frees the space of the uploaded file, once the restored store is durable. A file of the owner stays.</summary>
-    public static void DeleteFile(NodeOptions options)
-    {
-        if (FindPath(options) is { } path)
-        {
-            TryDelete(path);
-            TryDelete(PartOf(path));
-        }
-    }
-
     public async Task<UploadResponse> ReceiveAsync(IAsyncStreamReader<UploadRequest> parts, ServerCallContext context)
     {
         var token = context.CancellationToken;
@@ -46,7 +37,7 @@ internal sealed class SnapshotUpload(AdminRelay relay, RoleReader reader, NodeOp
             return await ForwardAsync(parts, context);
         }
 
-        if (FindPath(options) is not { } path || Path.GetFileName(path) != parts.Current.File)
+        if (UploadedFile.FindPath(options) is not { } path || Path.GetFileName(path) != parts.Current.File)
         {
             throw Failure(StatusCode.FailedPrecondition, $"{options.Name} waits for no such file. Its restore-from must name the upload.");
         }
@@ -70,11 +61,6 @@ internal sealed class SnapshotUpload(AdminRelay relay, RoleReader reader, NodeOp
             Interlocked.Decrement(ref runningUploads);
         }
     }
-
-    private static string? FindPath(NodeOptions options) =>
-        options.RestoreFrom?.Access.Location is { Bucket: null, Path: var path } && UploadName.FromPath(path) is not null ? path : null;
-
-    private static string PartOf(string path) => $"{path}.part";
 
     private static RpcException Failure(StatusCode code, string message) => new(new Status(code, message));
 
@@ -111,24 +97,12 @@ internal sealed class SnapshotUpload(AdminRelay relay, RoleReader reader, NodeOp
         TaskCreationOptions.LongRunning,
         TaskScheduler.Default);
 
-    private static void TryDelete(string path)
-    {
-        try
-        {
-            File.Delete(path);
-        }
-        catch (Exception failure) when (failure is IOException or UnauthorizedAccessException)
-        {
-            // It only takes space, and the next upload or start tries again.
-        }
-    }
-
     private async Task WriteAsync(IAsyncStreamReader<UploadRequest> parts, string path, CancellationToken cancellationToken)
     {
         var bytesLeft = UploadName.FromPath(path)!.Bytes;
         try
         {
-            await using var file = SnapshotFile.CreatePrivate(PartOf(path));
+            await using var file = SnapshotFile.CreatePrivate(UploadedFile.PartOf(path));
             while (await MoveNextAsync(parts, cancellationToken) && (bytesLeft -= parts.Current.Part.Length) >= 0)
             {
                 await file.WriteAsync(parts.Current.Part.Memory, cancellationToken);
@@ -147,7 +121,7 @@ internal sealed class SnapshotUpload(AdminRelay relay, RoleReader reader, NodeOp
         }
         finally
         {
-            TryDelete(PartOf(path));
+            UploadedFile.TryDelete(UploadedFile.PartOf(path));
         }
     }
 

@@ -1,44 +1,26 @@
 using Paxos.Backup.Etcd;
+using Paxos.Node.Settings.Etcd;
 
 namespace Paxos.Node.Disk.Linux;
 
 /// <summary>
-/// The folder <c>member</c> of etcd's data folder. With etcd's flags it has all of the node's data, because scripts copy, test and remove
-/// it. A plain file named <c>snap</c> stands where etcd needs a folder, so neither etcd nor version 0.8 starts empty there.
+/// Changes the folder <c>member</c> of etcd's data folder. A plain file named <c>snap</c> stands where etcd needs a folder, so neither etcd
+/// nor version 0.8 starts empty there.
 /// </summary>
 /// <remarks>
 /// A change of the layout is a sequence of steps, each atomic and durable before the next. What is left to do follows from the files
 /// alone, so the next start finishes a sequence that a crash has cut off.
 /// </remarks>
 /// <param name="parent">The folder that <c>--data-dir</c> names.</param>
-internal sealed class MemberFolder(string parent)
+internal sealed class MemberFolder(string parent) : MemberLayout(parent)
 {
-    public const string Name = "member";
-
-    /// <summary>Exists while the output of a restore is imported into the data beside it.</summary>
-    public const string ImportMarker = "loading";
-
-    /// <summary>Collects the output of a restore once it is imported. It exists only until all of that has been moved.</summary>
-    public const string Imported = "loaded.new";
-
     private const string Guard = "snap";
     private const string GuardText = "This folder has the data of paxos-node. This file keeps etcd and version 0.8 from starting here.\n";
 
-    // Up to version 0.8 these lay beside a plain file named member.
-    private static readonly string[] RoleFolders = ["learner", "acceptor"];
+    // Up to version 0.8 these lay beside the roles' folders.
     private static readonly string[] OlderFiles = ["members.txt", "member-urls.json", "unconfirmed", "member.loaded-*"];
 
-    public string Folder { get; } = Path.Combine(parent, Name);
-
-    public string Parent => parent;
-
-    /// <summary>Whether etcd or a restore has written here.</summary>
-    public bool HasEtcdFiles => Directory.Exists($"{Folder}/snap") || Directory.Exists($"{Folder}/wal");
-
-    /// <summary>Whether data lies where an older version kept it.</summary>
-    public bool HasOlderData => FindOlderRoles() is not [];
-
-    /// <param name="path">A path that ends in <see cref="Name"/>.</param>
+    /// <param name="path">A path that ends in <see cref="MemberLayout.Name"/>.</param>
     public static MemberFolder At(string path) => new(Path.GetDirectoryName(path)!);
 
     /// <summary>Moves the data of an older version here, and finishes what a crash has cut off.</summary>
@@ -149,11 +131,11 @@ internal sealed class MemberFolder(string parent)
         CheckMovable(roles);
 
         // An older node may still run on the folder. The acceptor moves last, so its lock covers all steps.
-        using var held = DataFolder.Lock(Path.GetFullPath($"{parent}/{roles[^1]}"));
+        using var held = DataFolder.Lock(Path.GetFullPath($"{Parent}/{roles[^1]}"));
         try
         {
-            var files = OlderFiles.SelectMany(pattern => Directory.GetFileSystemEntries(parent, pattern)).Select(Path.GetFileName);
-            var moves = files.Concat(roles).Select(name => Rename($"{parent}/{name}", $"{Folder}/{name}"));
+            var files = OlderFiles.SelectMany(pattern => Directory.GetFileSystemEntries(Parent, pattern)).Select(Path.GetFileName);
+            var moves = files.Concat(roles).Select(name => Rename($"{Parent}/{name}", $"{Folder}/{name}"));
             foreach (var step in ReplaceMarkerSteps().Concat(moves))
             {
                 yield return step;
@@ -198,7 +180,7 @@ internal sealed class MemberFolder(string parent)
         {
             throw new DataFolderException(
                 $"{Folder} is a plain file, which an older version wrote beside its data, and that data is missing. "
-                + $"Put the folders acceptor/ and learner/ back into {parent}. To start without data, delete the file.");
+                + $"Put the folders acceptor/ and learner/ back into {Parent}. To start without data, delete the file.");
         }
     }
 
@@ -207,7 +189,7 @@ internal sealed class MemberFolder(string parent)
         if (HasEtcdFiles && !File.Exists($"{Folder}/{ImportMarker}"))
         {
             throw new DataFolderException(
-                $"The data folder {parent} has this node's data, and beside it member/ from a restore or from an etcd. Nothing was "
+                $"The data folder {Parent} has this node's data, and beside it member/ from a restore or from an etcd. Nothing was "
                 + "changed. To continue with the node's data, move member/ away; what applications wrote to an etcd exists only there. "
                 + "To restore, stop all members, and give each a data folder that contains only the restored member/ folder.");
         }
@@ -215,21 +197,19 @@ internal sealed class MemberFolder(string parent)
         if (roles.FirstOrDefault(role => Path.Exists($"{Folder}/{role}")) is { } twice)
         {
             throw new DataFolderException(
-                $"The data folder {parent} has this node's data twice: in {twice}/, where version 0.8 keeps it, and in member/{twice}/. "
+                $"The data folder {Parent} has this node's data twice: in {twice}/, where version 0.8 keeps it, and in member/{twice}/. "
                 + "Nothing was changed. Move away either member/, or acceptor/ and learner/.");
         }
 
         var mounts = File.Exists(MountTable.Path) ? MountTable.Parse(File.ReadLines(MountTable.Path)) : [];
         bool IsBound(DirectoryInfo folder) => folder.LinkTarget is [not '/', ..] || mounts.Exists(mount => mount.Point == folder.FullName);
-        if (roles.Append(Name).FirstOrDefault(name => IsBound(new DirectoryInfo($"{parent}/{name}"))) is { } bound)
+        if (roles.Append(Name).FirstOrDefault(name => IsBound(new DirectoryInfo($"{Parent}/{name}"))) is { } bound)
         {
             throw new DataFolderException(
-                $"The node's data must move into {Folder}, but {parent}/{bound} is a mount point or a relative link. Nothing was changed. "
+                $"The node's data must move into {Folder}, but {Parent}/{bound} is a mount point or a relative link. Nothing was changed. "
                 + "Replace a plain file member by a folder, move or mount acceptor/ and learner/ into it, and move members.txt there.");
         }
     }
-
-    private string[] FindOlderRoles() => Array.FindAll(RoleFolders, role => Directory.Exists($"{parent}/{role}"));
 
     private string FindFreeName() =>
         Enumerable.Range(1, int.MaxValue).Select(number => $"{Folder}/loaded-{number}").First(it => !Path.Exists(it));
@@ -245,7 +225,7 @@ internal sealed class MemberFolder(string parent)
         }
         catch (DiskException failure) when (DataFolderException.AppliesTo(failure) || failure.Errno is Errno.EROFS)
         {
-            throw DataFolderException.FromDiskException(parent, failure);
+            throw DataFolderException.FromDiskException(Parent, failure);
         }
         catch (Exception failure) when (failure is IOException or UnauthorizedAccessException)
         {

@@ -1,6 +1,5 @@
 using System.Text.Json;
 using Paxos.Backup.Etcd;
-using Paxos.Node.Disk.Linux;
 
 namespace Paxos.Node.Settings.Etcd;
 
@@ -21,7 +20,7 @@ internal static class EtcdFolder
         try
         {
             // The restore was imported, and a part of its files may have been moved.
-            if (Directory.Exists($"{member}/{MemberFolder.Imported}"))
+            if (Directory.Exists($"{member}/{MemberLayout.Imported}"))
             {
                 return null;
             }

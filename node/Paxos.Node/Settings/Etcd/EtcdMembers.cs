@@ -1,7 +1,6 @@
 using System.IO.Hashing;
 using System.Net;
 using System.Text;
-using Paxos.Node.Disk.Linux;
 
 namespace Paxos.Node.Settings.Etcd;
 
@@ -20,7 +19,7 @@ internal sealed class EtcdMembers
     private readonly GivenFlags flags;
 
     /// <param name="listenUrls">Where this member listens for the others.</param>
-    public EtcdMembers(GivenFlags flags, IReadOnlyList<EtcdUrl> listenUrls, MemberFolder data)
+    public EtcdMembers(GivenFlags flags, IReadOnlyList<EtcdUrl> listenUrls, MemberLayout data)
     {
         this.flags = flags;
         var name = AddName(flags.Text("name"));

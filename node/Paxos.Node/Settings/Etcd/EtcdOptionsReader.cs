@@ -1,6 +1,5 @@
 using System.Net;
 using Paxos.Api.Text;
-using Paxos.Node.Disk.Linux;
 using Paxos.Protocol;
 
 namespace Paxos.Node.Settings.Etcd;
@@ -38,7 +37,7 @@ internal sealed class EtcdOptionsReader
         RejectFlagOnlySettings();
         var data = flags.Has("data-dir") ? flags.Text("data-dir") : $"{flags.Text("name")}.etcd";
         var listeners = new EtcdListeners(flags);
-        var folder = new MemberFolder(data);
+        var folder = new MemberLayout(data);
         var members = new EtcdMembers(flags, listeners.Peers, folder);
         var advertised = EtcdUrl.ReadAll(flags, "advertise-client-urls").FindAll(url => url.Port != 0);
         var format = Choose("log-format", ("json", LogFormat.Zap), ("console", LogFormat.Text));

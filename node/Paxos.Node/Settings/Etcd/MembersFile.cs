@@ -1,6 +1,5 @@
 using System.Text;
 using Paxos.Api.Files;
-using Paxos.Node.Disk.Linux;
 
 namespace Paxos.Node.Settings.Etcd;
 
@@ -16,7 +15,7 @@ internal static class MembersFile
     private const int BytesMax = 64 << 10;
 
     /// <summary>The members; none before the first start, or if the file is unusable.</summary>
-    public static IReadOnlyList<NamedEndpoint> Read(MemberFolder member, List<string> warnings)
+    public static IReadOnlyList<NamedEndpoint> Read(MemberLayout member, List<string> warnings)
     {
         // The settings are read before an older version's files are moved.
         var path = Path.Combine(Path.Exists($"{member.Folder}/{Name}") || !member.HasOlderData ? member.Folder : member.Parent, Name);

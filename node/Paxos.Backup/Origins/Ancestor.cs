@@ -1,8 +1,9 @@
+using Paxos.Backup.Reading;
 using Paxos.Backup.Writing;
 using Paxos.Protocol.Encoding;
 using Paxos.Protocol.Log;
 
-namespace Paxos.Backup.Reading;
+namespace Paxos.Backup.Origins;
 
 /// <summary>A history from which a cluster descends, by timelines and restores, and how much of it the cluster has inherited.</summary>
 /// <param name="SharedTo">Its last slot that was inherited whole; null for the cluster's own history.</param>
