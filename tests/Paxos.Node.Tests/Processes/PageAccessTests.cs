@@ -109,8 +109,8 @@ public sealed class PageAccessTests : IAsyncLifetime, IDisposable
 
     [Theory]
     [Trait("Rule", "U4")]
-    [InlineData("PAXOS_REPLICA_OF", "source's users", "Auth.AuthStatus Auth.Authenticate Replica.Exchange Replica.GetStatus")]
-    [InlineData("PAXOS_RESTORE_FROM", "does not exist", "")]
+    [InlineData("PAXOS_REPLICA_OF", "source's users", "Auth.AuthStatus Auth.Authenticate Replica.Exchange Replica.GetStatus Rescue.Upload")]
+    [InlineData("PAXOS_RESTORE_FROM", "does not exist", "Rescue.Upload")]
     public async Task A_cluster_that_waits_serves_only_probes_and_says_why(string setting, string reason, string unrefused)
     {
         await DisposeAsync();

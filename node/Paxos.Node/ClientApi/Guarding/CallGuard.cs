@@ -23,6 +23,7 @@ internal sealed class CallGuard(
     private const string MemberList = "/etcdserverpb.Cluster/MemberList";
     private const string Reinitialize = "/paxos.v1.Replica/Reinitialize";
     private const string Resynchronize = "/paxos.v1.Replica/Resynchronize";
+    private const string Upload = "/paxos.v1.Rescue/Upload";
 
     /// <summary>Short, because tools wait only a second or two for a node's status.</summary>
     private static readonly TimeSpan QuickCheckTimeout = TimeSpan.FromMilliseconds(300);
@@ -99,9 +100,10 @@ internal sealed class CallGuard(
     }
 
     // Once the rights are known, ByStore methods need no check here: the learner authorizes each of their operations. Until then, the
-    // service decides about Reinitialize and Resynchronize.
+    // service decides about Reinitialize and Resynchronize. A store that waits for its upload has no users, and takes only that one file.
     private bool IsExempt(IMethod method) => (options.ListsMembersToAnybody && method.FullName == MemberList)
         || (method.FullName is Reinitialize or Resynchronize && IsClosed)
+        || (method.FullName == Upload && !authState.IsEnabled && (IsClosed || !node.IsOpen))
         || (CallRules.ByMethod.TryGetValue(method.FullName, out var rule)
             && (rule is CallRule.Anybody or CallRule.ByService || (rule == CallRule.ByStore && !IsClosed)));
 

@@ -50,7 +50,7 @@ internal static class CallRules
         ("paxos.v1.Acceptors", CallRule.UserWithoutQuorum, "GetAcceptors"),
         ("paxos.v1.Acceptors", CallRule.Root, "ChangeAcceptors SetExpectedMembers"),
         ("paxos.v1.Rescue", CallRule.RootWithoutQuorum, "Plan Export"),
-        ("paxos.v1.Rescue", CallRule.Anybody, "Upload"),
+        ("paxos.v1.Rescue", CallRule.Root, "Upload"),
         ("paxos.v1.Backups", CallRule.RootWithoutQuorum, "GetArchive"),
         ("paxos.v1.Backups", CallRule.Root, "BackUp"),
         ("paxos.v1.Replica", CallRule.ByService, "GetStatus Exchange"),
