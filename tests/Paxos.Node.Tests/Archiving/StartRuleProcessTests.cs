@@ -28,6 +28,10 @@ public sealed class StartRuleProcessTests : IDisposable
 
         Assert.Contains($"set restore-from to {archive.Path}", reason, StringComparison.Ordinal);
         await UntilRefusedAsync(cluster, "backup abandon");
+        using var http = new HttpClient(new SocketsHttpHandler { UseProxy = false });
+        var metrics = new Uri($"http://127.0.0.1:{cluster["client1"].WebPort}/metrics");
+        await cluster.UntilAsync("the alert's metric is there", async () =>
+            (await http.GetStringAsync(metrics)).Contains("paxos_replica_mode{mode=\"Waiting\"} 1", StringComparison.Ordinal));
         await RunAbandonAsync(reason);
         await cluster.UntilReadyAsync();
         Assert.Equal(2, await cluster.Clients[0].PutAsync("colour", "green"));

@@ -178,10 +178,21 @@ internal static class MetricsPage
         text.Counter("paxos_archive_gaps_total", "Archive incidents on this learner: log gaps, damage, new timelines.", archive.Gaps);
     }
 
+    private static void WriteMode(PrometheusText text, ClusterMode? mode)
+    {
+        if (mode is { } known)
+        {
+            text.Gauge("paxos_replica_mode", "1 for the cluster's mode, 0 for all others.")
+                .StateSet("mode", Enum.GetValues<ClusterMode>(), known);
+        }
+    }
+
     private static void WriteReplica(PrometheusText text, ReplicaStatus? replica, ClusterMode? mode)
     {
         if (replica is null)
         {
+            // A cluster without a source may wait too, beside its archive or a former learner, and needs the same alert.
+            WriteMode(text, mode == ClusterMode.Waiting ? mode : null);
             return;
         }
 
@@ -189,12 +200,7 @@ internal static class MetricsPage
         text.Gauge("paxos_replica_healthy", "1 unless the replication lags, fails or has stopped.", Flag(replica.Healthy));
         text.Gauge("paxos_replica_state", "1 for the state of the replication, 0 for all others.")
             .StateSet("state", Enum.GetValues<ReplicaCondition>(), replica.State);
-        if (mode is { } known)
-        {
-            text.Gauge("paxos_replica_mode", "1 for the cluster's mode, 0 for all others.")
-                .StateSet("mode", Enum.GetValues<ClusterMode>(), known);
-        }
-
+        WriteMode(text, mode);
         text.Gauge("paxos_replica_comparing_keys", "The keys that the running comparison has covered.", replica.ComparingKeys);
         text.Gauge("paxos_replica_resynchronizing",
             "1 while the replica heals from a compaction by itself.", Flag(replica.Resynchronizing));
