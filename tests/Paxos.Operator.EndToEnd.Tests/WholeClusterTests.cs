@@ -159,7 +159,8 @@ public sealed class WholeClusterTests(ITestOutputHelper output) : RealHostsTests
         return text;
     }
 
-    private static int Replicas(JsonObject resource, string roles) => (int)resource["spec"]![roles]!["replicas"]!;
+    // Only the number of learners can be left out, and three acceptors then get two.
+    private static int Replicas(JsonObject resource, string roles) => (int?)resource["spec"]![roles]!["replicas"] ?? 2;
 
     private static string? ClusterId(JsonObject resource) => (string?)resource["status"]!["clusterId"];
 }

@@ -38,7 +38,7 @@ public sealed class SlowDependencyTests : IDisposable
             s3.Next.Enqueue(FaultyGateway.Refuse(503, "SlowDown"));
         }
 
-        await using var cluster = Place(s3.Endpoint);
+        await using var cluster = await PlaceAsync(s3.Endpoint);
 
         await AssertServesWhileHeldAsync(cluster, held.Task);
     }
@@ -67,7 +67,7 @@ public sealed class SlowDependencyTests : IDisposable
             await File.WriteAllTextAsync(scratch.Sub("token"), "jwt");
         }
 
-        await using var cluster = Place(s3.Endpoint);
+        await using var cluster = await PlaceAsync(s3.Endpoint);
 
         await AssertServesWhileHeldAsync(cluster, held.Task);
         released.SetResult();
@@ -86,7 +86,7 @@ public sealed class SlowDependencyTests : IDisposable
         variables[setting] = value;
         var lookup = Task.Run(() => File.OpenHandle(aliases, FileMode.Open, FileAccess.Write, FileShare.ReadWrite));
 
-        await using (var cluster = CombinedCluster.Place(1, variables))
+        await using (var cluster = await PlaceUsedAsync())
         {
             await AssertServesWhileHeldAsync(cluster, lookup);
         }
@@ -109,7 +109,21 @@ public sealed class SlowDependencyTests : IDisposable
         Assert.NotNull(await cluster.Nodes[0].LookAsync());
     }
 
-    private ProcessCluster Place(string s3) => CombinedCluster.Place(1, variables, $"archive: s3://bucket/a?endpoint={s3}");
+    private Task<ProcessCluster> PlaceAsync(string s3)
+    {
+        variables["PAXOS_ARCHIVE"] = $"s3://bucket/a?endpoint={s3}";
+        return PlaceUsedAsync();
+    }
+
+    // An empty store does wait for its archive, which may have the data.
+    private async Task<ProcessCluster> PlaceUsedAsync()
+    {
+        var cluster = await CombinedCluster.StartAsync(1);
+        await cluster.Clients[0].PutAsync("colour", "red");
+        await cluster.Nodes[0].StopAsync();
+        cluster.SetVariables(variables);
+        return cluster;
+    }
 
     private Task ProvideCredentialsAsync(HttpContext context) => context.Request.Path.Value!.TrimEnd('/') switch
     {
