@@ -36,21 +36,18 @@ public sealed class DefaultTests(ITestOutputHelper output) : RealHostsTests
         var maintenance = new Maintenance.MaintenanceClient(client.Channel);
         var shown = (await maintenance.StatusAsync(new())).DbSizeQuota;
 
-        var refusal = await Assert.ThrowsAsync<RpcException>(async () =>
-        {
-            for (var written = 0L; written < 1 << 30; written += 8 * ValueBytes)
-            {
-                await Task.WhenAll(Enumerable.Range(0, 8).Select(_ => client.AppendAsync(RandomNumberGenerator.GetBytes(ValueBytes))));
-            }
-        });
+        // In a burst the journals outgrow their snapshots, and refuse writes until they are trimmed. Only a refusal that lasts is the limit.
+        var (_, first) = await FillAsync();
+        await cluster.EventuallyAsync("the store comes near its quota", async () => (await FillAsync()).Status.DbSize > shown * 90 / 100);
+        var (refusal, full) = await FillAsync();
 
-        var full = await maintenance.StatusAsync(new());
-        output.WriteLine($"MiB: quota at first {shown >> 20}, at last {full.DbSizeQuota >> 20}; writes stopped at {full.DbSize >> 20}.");
+        output.WriteLine($"MiB: quota at first {shown >> 20}, at last {full.DbSizeQuota >> 20}; "
+            + $"the burst was refused at {first.DbSize >> 20}, and writes stopped at {full.DbSize >> 20}.");
         output.WriteLine(refusal.Status.Detail);
 
         // The quota is the disks' forecast, so either may be reached first.
         Assert.Matches("database space exceeded|the disk of", refusal.Status.Detail);
-        Assert.InRange(full.DbSize, shown * 85 / 100, shown * 115 / 100);
+        Assert.InRange(full.DbSize, shown * 90 / 100, shown * 115 / 100);
         Assert.All(await Testbed.ListAsync(Kind.Pod), pod =>
         {
             var (resources, state) = (pod["spec"]!["containers"]![0]!["resources"]!, pod["status"]!["containerStatuses"]![0]!);
@@ -58,5 +55,17 @@ public sealed class DefaultTests(ITestOutputHelper output) : RealHostsTests
             Assert.Equal(("1Gi", "1Gi"), ((string?)resources["requests"]!["memory"], (string?)resources["limits"]!["memory"]));
             Assert.Equal(0, (int)state["restartCount"]!);
         });
+
+        async Task<(RpcException Refusal, StatusResponse Status)> FillAsync()
+        {
+            var refused = await Assert.ThrowsAsync<RpcException>(async () =>
+            {
+                for (var written = 0L; written < 1 << 30; written += 8 * ValueBytes)
+                {
+                    await Task.WhenAll(Enumerable.Range(0, 8).Select(_ => client.AppendAsync(RandomNumberGenerator.GetBytes(ValueBytes))));
+                }
+            });
+            return (refused, await maintenance.StatusAsync(new()));
+        }
     }
 }
