@@ -36,7 +36,7 @@ public sealed class DefaultTests(ITestOutputHelper output) : RealHostsTests
         var maintenance = new Maintenance.MaintenanceClient(client.Channel);
         var shown = (await maintenance.StatusAsync(new())).DbSizeQuota;
 
-        // In a burst the journals outgrow their snapshots, and refuse writes until they are trimmed. Only a refusal that lasts is the limit.
+        // In a burst the journals outgrow their snapshots, and refuse writes until they are trimmed. The limit is a refusal that lasts.
         var (_, first) = await FillAsync();
         await cluster.EventuallyAsync("the store comes near its quota", async () => (await FillAsync()).Status.DbSize > shown * 90 / 100);
         var (refusal, full) = await FillAsync();
