@@ -7,6 +7,8 @@ x-node: &node
   image: ${NODE_IMAGE:-paxos-node:0.9.0}
   environment:
     PAXOS_LISTEN_ADDRESS: 0.0.0.0
+    # The containers have a network of their own, and only this host reaches their ports.
+    PAXOS_INSECURE: "true"
     PAXOS_ACCEPTORS: acceptor1=acceptor1:7000,acceptor2=acceptor2:7000,acceptor3=acceptor3:7000
     PAXOS_AUTO_COMPACTION_RETENTION: 1h
   restart: unless-stopped

@@ -1,7 +1,7 @@
 # Settings of paxos-node. After a change: systemctl restart paxos-node
 #
-# As installed, this is a single node that only this machine can reach. For a cluster, set name, acceptors and
-# listenAddress on each machine before the first start; see /usr/share/doc/paxos-node/docs/start/install.md.
+# As installed, this is a single node that only this machine can reach. For a cluster, set name, acceptors, tlsFolder
+# and listenAddress on each machine before the first start; see /usr/share/doc/paxos-node/docs/operate/machines.md.
 # A setting behind '#' shows its default.
 
 # This node's name, unique in its cluster. Must be 1 to 63 lower-case letters, digits and hyphens, without a hyphen at
@@ -32,6 +32,10 @@ listenAddress: 127.0.0.1
 
 # The port for the web UI, status, metrics and probes (HTTP/1.1). Must be a whole number from 1 to 65535.
 # webPort: 8000
+
+# A port for only the metrics and the probes, in plain HTTP and without a login. It names no key and no prefix. Must
+# be a whole number from 1 to 65535. Default: none.
+# metricsPort:
 
 # The ports for applications, etcd's clients and paxosctl, on a node with the role client. Each serves all APIs, and
 # the node advertises the first. A list; each item must be a whole number from 1 to 65535.
@@ -246,6 +250,15 @@ autoCompactionRetention: 1h
 # Must be a duration from 1s to 24h, such as 5s or 1m30s. Default: no limit.
 # replicaWait:
 
+# Whether the cluster may admit anybody on its network. Otherwise a node there founds a cluster only with certificates
+# between nodes, and with users or client certificates. It also opens a closed cluster. The option alone means true.
+# Must be true or false.
+# insecure: false
+
+# A folder of 'paxosctl tls create'. It gives the certificates, the CAs and the web password, and switches
+# client-cert-auth on, unless these are set. Must be a text that is not empty. Default: none.
+# tlsFolder:
+
 # The certificate of the client ports and the web port, which then speak TLS: PEM, with any intermediates after it.
 # Must be a text that is not empty. Default: none.
 # certFile:
@@ -307,9 +320,21 @@ autoCompactionRetention: 1h
 # empty. Default: none.
 # webPasswordFile:
 
+# Whether the web port shows the state and the log to anybody, also in plain HTTP. Keys still need a login. The option
+# alone means true. Must be true or false.
+# publicPages: false
+
 # Whether the web UI shows keys and values to everybody who can open it, while the cluster has no users. The option
 # alone means true. Must be true or false.
 # pageShowKeys: false
+
+# The sites whose pages may call the client ports from a browser. A list; each item must be * or a site without a
+# path, such as https://app.example.com. Default: none.
+# cors:
+
+# Public DNS names by which a browser may call this node without TLS and users, besides those that it advertises. A
+# list; each item must be * or a host without a port, such as store.example.com. Default: none.
+# allowedHosts:
 
 # Root's first password. If the store has no user root, the node adds it and enables authentication before it serves
 # anybody. A replica has its source's users instead. Client nodes read this setting. Must be a text that is not empty.

@@ -56,6 +56,9 @@ public sealed record ProtocolOptions
     /// <summary>Whether a blank acceptor only joins a formed cluster, and never forms one. Default false.</summary>
     public bool JoinOnly { get; init; }
 
+    /// <summary>Why <see cref="JoinOnly"/> holds although nobody has asked for it, and what to do; null if somebody has.</summary>
+    public string? FoundingObstacle { get; init; }
+
     /// <summary>What a learner has its host read before it serves a blank store.</summary>
     public Lifecycle.StartReading StartReading { get; init; }
 

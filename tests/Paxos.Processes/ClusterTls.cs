@@ -28,10 +28,15 @@ internal sealed class ClusterTls(string folder)
 
     public IReadOnlyList<string> SettingsOf(string node) =>
     [
-        $"clusterName: {ClusterName}",
         $"certFile: {Files.Server.CertificateFile}",
         $"keyFile: {Files.Server.KeyFile}",
         $"trustedCaFile: {Files.ClientsAuthority.TrustFile}",
+        .. PeerSettingsOf(node),
+    ];
+
+    public IReadOnlyList<string> PeerSettingsOf(string node) =>
+    [
+        $"clusterName: {ClusterName}",
         $"peerCertFile: {Files.Node(node).CertificateFile}",
         $"peerKeyFile: {Files.Node(node).KeyFile}",
         $"peerTrustedCaFile: {Files.NodesAuthority.TrustFile}",

@@ -75,6 +75,7 @@ interface Delay extends Source {
 
 interface Answers {
   login: { token: string };
+  logout: object;
   keys: { rows?: KeyGroup[]; next?: string };
   versions: { versions?: { revision: string; version?: string; value?: string; value_bytes?: string; lease?: string }[]; more?: boolean };
   leases: { keys?: LeasedKey[]; locks?: ListedLock[]; next?: string };

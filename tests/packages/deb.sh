@@ -66,7 +66,7 @@ cluster_serves() {
     address=$(on "$host" hostname -i)
     endpoints+=${endpoints:+,}$address:6001
     on "$host" dpkg -i "$OLDER_DEB" && on "$host" sed -i -e "s/^name: .*/name: $host/" -e 's/^listenAddress: .*/listenAddress: 0.0.0.0/' \
-      -e "s/^# advertiseAddress:/advertiseAddress: $host/" \
+      -e "s/^# advertiseAddress:/advertiseAddress: $host/" -e 's/^# insecure: .*/insecure: true/' \
       -e 's/^acceptors: .*/acceptors: node1=node1:7000,node2=node2:7000,node3=node3:7000/' \
       /etc/paxos/node.yaml && on "$host" systemctl enable --now --no-block paxos-node || return 1
   done

@@ -1,5 +1,6 @@
 using Paxos.Node.ClientApi.Browsing;
 using Paxos.Node.ClientApi.Etcd.Services;
+using Paxos.Node.ClientApi.Guarding;
 using Paxos.Node.ClientApi.Http;
 using Paxos.Node.ClientApi.OwnApi;
 using Paxos.Node.ClientApi.Reconfiguring;
@@ -23,6 +24,7 @@ internal static class ClientApiServices
         services.AddHook<ITickObserver, ClientApiLifetime>();
         services.OnShutdown<ClientApiLifetime>(ShutdownPhase.DrainCallers, (api, token) => api.DrainAsync(token));
 
+        services.AddSingleton<SiteGuard>();
         services.AddSingleton<AdminRelay>();
         services.AddSingleton<MemberCalls>();
         services.AddSingleton<StoreService>();
@@ -33,6 +35,7 @@ internal static class ClientApiServices
         {
             services.AddSingleton<StoreBrowser>();
             services.AddSingleton<UsageService>();
+            services.AddSingleton(new PageSessions(options.Name));
             services.AddSingleton<PageQueries>();
         }
 

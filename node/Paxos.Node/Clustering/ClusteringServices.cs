@@ -11,6 +11,8 @@ internal static class ClusteringServices
 {
     public static IServiceCollection AddClustering(this IServiceCollection services)
     {
+        services.AddHook<IRoleEventObserver, ClosedRecord>();
+        services.AddHook<ITickObserver, ClosedRecord>();
         services.AddSingleton<FormerClusterGuard>();
         services.AddSingleton<MembersRecorder>();
         services.AddSingleton<RemovalMonitor>();

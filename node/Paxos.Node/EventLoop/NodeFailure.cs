@@ -17,6 +17,13 @@ internal sealed partial class NodeFailure(ConsoleLog console, ILogger<NodeFailur
     /// <summary>Terminates the process because a call to the disk has failed, on the thread that made the call.</summary>
     public void ExitForDisk(DiskException failure) => ExitImmediately(Report(failure));
 
+    /// <summary>Terminates the process because its settings do not fit the cluster that it has found.</summary>
+    public void ExitForSettings(string reason)
+    {
+        LogSettings(reason);
+        ExitImmediately(NodeExitCode.WrongSettings);
+    }
+
     /// <summary>Logs what has failed and what to do about it.</summary>
     /// <returns>The exit code; only that of a broken disk tells an operator to replace it.</returns>
     public int Report(DiskException failure)
@@ -115,4 +122,7 @@ internal sealed partial class NodeFailure(ConsoleLog console, ILogger<NodeFailur
 
     [LoggerMessage(3007, LogLevel.Critical, "This program, {Version}, is too old for its cluster and stops. Its data is whole. {Reason}")]
     private partial void LogOutdated(string version, string reason);
+
+    [LoggerMessage(3008, LogLevel.Critical, "The node stops. {Reason}")]
+    private partial void LogSettings(string reason);
 }

@@ -84,7 +84,7 @@ internal static class HealthCheck
 
     private static async Task<int> CheckAsync(IPEndPoint endpoint, string path, GivenSettings settings, TextWriter output, TextWriter error)
     {
-        var isTls = settings.Has(SecuritySettings.CertFile);
+        var isTls = settings.Has(SecuritySettings.CertFile) || settings.Has(SecuritySettings.TlsFolder);
         var uri = $"{(isTls ? "https" : "http")}://{endpoint}{path}";
         using var deadline = new CancellationTokenSource(Timeout);
         try

@@ -4,6 +4,7 @@ using Paxos.Api.Threading;
 using Paxos.Node.Backup;
 using Paxos.Node.Backup.Restore;
 using Paxos.Node.ClientApi;
+using Paxos.Node.ClientApi.Guarding;
 using Paxos.Node.Clustering;
 using Paxos.Node.Disk;
 using Paxos.Node.Disk.Linux;
@@ -54,8 +55,7 @@ internal static partial class NodeApplication
             AppDomain.CurrentDomain.UnhandledException += (_, thrown) => failures.ExitForBug((Exception)thrown.ExceptionObject);
             try
             {
-                await StartAndServeAsync(app, options, logger);
-                return NodeExitCode.Done;
+                return await StartAndServeAsync(app, options, logger);
             }
             catch (TlsFileException failure)
             {
@@ -91,7 +91,7 @@ internal static partial class NodeApplication
         return NodeExitCode.WrongSettings;
     }
 
-    private static async Task StartAndServeAsync(WebApplication app, NodeOptions options, ILogger logger)
+    private static async Task<int> StartAndServeAsync(WebApplication app, NodeOptions options, ILogger logger)
     {
         if (options.IsEtcd)
         {
@@ -106,9 +106,20 @@ internal static partial class NodeApplication
         // A wrong file ends the start before the data folder is written.
         app.Services.GetService<InitialRootPassword>();
         app.Services.GetRequiredService<CertificateWatcher>().Start(app.Lifetime.ApplicationStopping);
+        var isFolderUsed = options.Data is { } data && StartChecks.WasUsed(data);
+        if (app.Services.GetRequiredService<ClosedRecord>().Open(isFolderUsed) is { } refusal)
+        {
+            return Refuse([refusal]);
+        }
+
         foreach (var warning in options.Warnings.Concat(restored?.Warnings ?? []))
         {
             LogSettingWarning(logger, warning);
+        }
+
+        if (!isFolderUsed && options.Protocol.FoundingObstacle is { } obstacle)
+        {
+            LogFoundsNoCluster(logger, obstacle);
         }
 
         if (options.Data is not null)
@@ -119,7 +130,7 @@ internal static partial class NodeApplication
 
         LogMemory(logger, options.MemoryLimit);
         LogWorkers(logger, Environment.ProcessorCount, WorkerThreads.Count);
-        var runtime = OpenDataFolder(app.Services, options, restored);
+        var runtime = OpenDataFolder(app.Services, options, restored, wasEmpty: options.Data is not null && !isFolderUsed);
         MapEndpoints(app, options);
         await app.StartAsync();
         var ports = string.Join(", ", options.Listeners.Select(listener => listener.Describe()));
@@ -128,6 +139,7 @@ internal static partial class NodeApplication
         try
         {
             await ServeAsync(app.Services, restored);
+            return NodeExitCode.Done;
         }
         finally
         {
@@ -136,10 +148,8 @@ internal static partial class NodeApplication
         }
     }
 
-    private static NodeRuntime OpenDataFolder(IServiceProvider services, NodeOptions options, RestoredFolder? restored)
+    private static NodeRuntime OpenDataFolder(IServiceProvider services, NodeOptions options, RestoredFolder? restored, bool wasEmpty)
     {
-        var wasEmpty = options.Data is { } data && !StartChecks.WasUsed(data);
-
         // For a folder from etcd's snapshot restore: record that its import has started.
         restored?.Claim();
         services.GetRequiredService<FormerCluster>().IsRestoring = restored is not null;
@@ -214,6 +224,7 @@ internal static partial class NodeApplication
 
     private static void MapEndpoints(WebApplication app, NodeOptions options)
     {
+        app.Use(app.Services.GetRequiredService<SiteGuard>().Wrap);
         app.UseFastPaths(options);
 
         // Every service lives as long as the process, so no request needs a scope of its own.
@@ -248,6 +259,9 @@ internal static partial class NodeApplication
 
     [LoggerMessage(3210, LogLevel.Warning, "{Warning}")]
     private static partial void LogSettingWarning(ILogger logger, string warning);
+
+    [LoggerMessage(3227, LogLevel.Warning, "This node can join a cluster, but founds none, because {Obstacle}")]
+    private static partial void LogFoundsNoCluster(ILogger logger, string obstacle);
 
     [LoggerMessage(3203, LogLevel.Critical, "A port cannot be opened and the node does not start: {Reason}")]
     private static partial void LogPort(ILogger logger, string reason);

@@ -1,5 +1,6 @@
 using Paxos.Node.ClientApi.Requests;
 using Paxos.Node.EventLoop;
+using Paxos.Node.Network.Peers;
 using Paxos.Node.Replication;
 using Paxos.Node.Settings;
 using Paxos.Node.Telemetry;
@@ -17,13 +18,20 @@ internal sealed class ModeMonitor : ITickObserver, IStatusContributor
     private readonly NodeGate node;
     private readonly ModeGate gate;
     private readonly CallerStage callers;
+
+    // Null if the client ports keep strangers out by themselves.
+    private readonly ClosedMark? mark;
+    private readonly bool isEtcd;
     private readonly bool hasSourceLogin;
     private volatile bool isRootPending;
     private volatile bool awaitsData;
     private ClusterMode? mode;
 
-    public ModeMonitor(SharedFeeder feeder, NodeGate node, ModeGate gate, CallerStage callers, HostedRoles roles, NodeOptions options)
+    public ModeMonitor(
+        SharedFeeder feeder, NodeGate node, ModeGate gate, CallerStage callers, ClosedMark mark, HostedRoles roles, NodeOptions options)
     {
+        this.mark = Exposure.Of(options).ClientPortIsOpen ? mark : null;
+        isEtcd = options.IsEtcd;
         this.feeder = feeder;
         this.node = node;
         this.gate = gate;
@@ -52,6 +60,12 @@ internal sealed class ModeMonitor : ITickObserver, IStatusContributor
         mode = known.Mode;
         awaitsData = known.AwaitsData;
         gate.Closure = known.Closure;
+        gate.Strangers = mark switch
+        {
+            { IsSet: true } => StrangerRule.Refused,
+            { IsUnknown: true } when !isEtcd && !node.IsOpen => StrangerRule.Unknown,
+            _ => StrangerRule.Admitted,
+        };
         gate.IsAskingPartner = known.IsAskingPartner;
     }
 

@@ -58,7 +58,17 @@ internal static class NetworkServices
 
     private static void AddPeers(IServiceCollection services, NodeOptions options)
     {
-        services.AddSingleton(new NodeIdentity(options.Name, options.PeerAddress, options.Token) { ClusterName = options.Tls.ClusterName });
+        services.AddSingleton(provider => new ClosedMark(provider.GetRequiredService<ClusterIdFilter>(), options.IsInsecure));
+        services.AddSingleton(provider => new NodeIdentity(options.Name, options.PeerAddress, options.Token)
+        {
+            ClusterName = options.Tls.ClusterName,
+            Closed = provider.GetRequiredService<ClosedMark>(),
+        });
+        if (options.IsEtcd)
+        {
+            services.AddSingleton<MemberAdmission>();
+        }
+
         services.AddSingleton(new AddressBook(options.Acceptors.Concat(options.Peers)));
         services.AddSingleton<IReadOnlyList<NodeId>>([.. options.Roles.Select(role => new NodeId(options.Name, role))]);
         services.AddHook<IRoleEventObserver, PeerEvents>();

@@ -18,6 +18,7 @@ internal static class ObservabilityServices
     public static IServiceCollection AddObservability(this IServiceCollection services)
     {
         services.AddHook<IStatusContributor, SecurityReporter>();
+        services.AddHook<IStatusContributor, AccessReporter>();
         services.AddHook<ITickObserver, StatusReporter>();
         services.AddHook<INodeStatusSource, StatusReporter>();
         services.OnStartup<EventHistory>((history, _) => history.AddStart());
@@ -36,14 +37,14 @@ internal static class ObservabilityServices
     public static void MapObservability(this WebApplication app, NodeOptions options)
     {
         var pageGuard = app.Services.GetRequiredService<PageGuard>();
+        var status = app.Services.GetRequiredService<INodeStatusSource>();
+        var logs = app.Services.GetRequiredService<LogRing>();
+        var events = app.Services.GetRequiredService<EventCounters>();
+        WebEndpoints.MapMetricsPort(app, status, logs, events).WithMetadata(new ServedPorts(PortServices.Metrics));
 
         // Where a port serves both these pages and etcd's, /metrics and /readyz are etcd's.
-        var web = WebEndpoints.Map(
-            pageGuard.Guard(app, isOn: options.Tls.GuardsPage),
-            app.Services.GetRequiredService<INodeStatusSource>(),
-            app.Services.GetRequiredService<LogRing>(),
-            app.Services.GetRequiredService<EventCounters>(),
-            new NodeWebOptions()).WithMetadata(new ServedPorts(PortServices.Web)).WithOrder(1);
+        var web = WebEndpoints.Map(pageGuard.Guard(app, isOn: options.Tls.GuardsPage), status, logs, events, new NodeWebOptions())
+            .WithMetadata(new ServedPorts(PortServices.Web)).WithOrder(1);
         ActivatorUtilities.CreateInstance<ClusterEndpoints>(app.Services).Map(web);
         ActivatorUtilities.CreateInstance<RelayedNodePages>(app.Services).Map(web);
         app.MapGrpcService<ReportsService>().WithMetadata(new ServedPorts(PortServices.Peers));

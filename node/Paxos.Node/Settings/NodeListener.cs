@@ -9,6 +9,9 @@ internal sealed record NodeListener(EndPoint EndPoint, PortServices Services)
 
     public bool TakesPlaintext { get; init; } = true;
 
+    /// <summary>Whether other machines can connect.</summary>
+    public bool IsOnNetwork => EndPoint is IPEndPoint { Address: var address } && !IPAddress.IsLoopback(address);
+
     public PortKind Kind
     {
         get
@@ -35,12 +38,14 @@ internal sealed record NodeListener(EndPoint EndPoint, PortServices Services)
     {
         var scheme = EndPoint is IPEndPoint ? "http" : "unix";
         var url = TakesTls ? $"{scheme}s://{EndPoint}" : $"{scheme}://{EndPoint}";
-        return $"{url} ({NameOf(Kind)}{(TakesTls && TakesPlaintext ? ", also plaintext" : "")})";
+        var use = Services == PortServices.Metrics ? "metrics" : NameOf(Kind);
+        return $"{url} ({use}{(TakesTls && TakesPlaintext ? ", also plaintext" : "")})";
     }
 
     /// <summary>A copy with TLS enabled, if a certificate is configured for this kind of port.</summary>
-    public NodeListener SecuredBy(TlsOptions tls) =>
-        tls.PairOf(Kind) is null ? this : this with { TakesTls = true, TakesPlaintext = tls.AllowsPlain(Kind) };
+    public NodeListener SecuredBy(TlsOptions tls) => tls.PairOf(Kind) is null || Services == PortServices.Metrics
+        ? this
+        : this with { TakesTls = true, TakesPlaintext = tls.AllowsPlain(Kind) || (Kind == PortKind.Web && tls.HasPublicPages) };
 
     /// <summary>Whether it serves any of <paramref name="services"/>.</summary>
     public bool Serves(PortServices services) => (Services & services) != 0;
@@ -72,6 +77,9 @@ internal enum PortServices
 
     /// <summary>etcd's health checks, version and metrics.</summary>
     Health = 16,
+
+    /// <summary>Only the web port's metrics and probes, for anybody.</summary>
+    Metrics = 32,
 
     Clients = Grpc | Gateway | Health,
 }

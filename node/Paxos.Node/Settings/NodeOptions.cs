@@ -113,6 +113,11 @@ internal sealed record NodeOptions
 
     public TlsOptions Tls { get; init; } = new();
 
+    /// <summary>Whether the owner has said that anybody on the network may be admitted.</summary>
+    public bool IsInsecure { get; init; }
+
+    public SiteOptions Sites { get; init; } = new(Origins: [], Hosts: []);
+
     /// <summary>Whether any client or peer port accepts unencrypted connections.</summary>
     public bool TakesPlaintext => Listeners.Any(listener => listener is { TakesPlaintext: true, Kind: not PortKind.Web });
 

@@ -22,7 +22,10 @@ internal static class NodeOptionsReader
     {
         var errors = new SettingErrors();
         problems = errors.Messages;
-        return Read(new GivenSettings(arguments, environment, errors), errors);
+        var options = Read(new GivenSettings(arguments, environment, errors), errors);
+        return options is not null && Exposure.FindFoundingObstacle(options) is { } gap
+            ? options with { Protocol = options.Protocol with { JoinOnly = true, FoundingObstacle = $"{gap}. {Exposure.Advise(options)}" } }
+            : options;
     }
 
     /// <summary>The settings; null when <paramref name="errors"/> has any afterwards.</summary>
@@ -37,6 +40,7 @@ internal static class NodeOptionsReader
 
         if (errors.Messages.Count == 0)
         {
+            TlsOptionsReader.ExpandFolder(settings, errors);
             new SettingRelations(settings, errors).Check();
         }
 
@@ -86,6 +90,8 @@ internal static class NodeOptionsReader
             Roles = [.. Enum.GetValues<Role>().Where(settings.HasRole)],
             Listeners = [.. Listeners(settings).Select(listener => listener.SecuredBy(tls))],
             Tls = tls,
+            IsInsecure = settings.Text(SecuritySettings.Insecure) == "true",
+            Sites = new(settings.Items(SecuritySettings.Cors), settings.Items(SecuritySettings.AllowedHosts)),
             Archive = ArchiveSettings.BindArchive(settings),
             RestoreFrom = ArchiveSettings.BindRestoreSource(settings),
             Replica = ReplicaSettings.Bind(settings),
@@ -183,11 +189,13 @@ internal static class NodeOptionsReader
     {
         var address = IPAddress.Parse(settings.Text(SettingTable.ListenAddress));
         var clientPorts = settings.HasRole(Role.Client) ? settings.ClientPorts() : [];
+        int[] metricsPorts = settings.Has(SettingTable.MetricsPort) ? [settings.Number(SettingTable.MetricsPort)] : [];
         return
         [
             new(new IPEndPoint(address, settings.Number(SettingTable.WebPort)), PortServices.Web),
             new(new IPEndPoint(address, settings.Number(SettingTable.PeerPort)), PortServices.Peers),
             .. clientPorts.Select(port => new NodeListener(new IPEndPoint(address, port), PortServices.Clients)),
+            .. metricsPorts.Select(port => new NodeListener(new IPEndPoint(address, port), PortServices.Metrics)),
         ];
     }
 

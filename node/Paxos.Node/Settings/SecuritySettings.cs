@@ -6,6 +6,28 @@ internal static class SecuritySettings
     public const string Tls12 = "TLS1.2";
     public const string Tls13 = "TLS1.3";
 
+    public static Setting Insecure { get; } = new(
+        "insecure",
+        "word",
+        "false",
+        SettingRule.Boolean,
+        "Whether the cluster may admit anybody on its network. Otherwise a node there founds a cluster only with certificates between "
+        + "nodes, and with users or client certificates. It also opens a closed cluster. The option alone means true")
+    {
+        IsSwitch = true,
+    };
+
+    public static Setting TlsFolder { get; } = new(
+        "tls-folder",
+        "folder",
+        null,
+        SettingRule.NotEmpty,
+        "A folder of 'paxosctl tls create'. It gives the certificates, the CAs and the web password, and switches client-cert-auth on, "
+        + "unless these are set")
+    {
+        DefaultText = "none",
+    };
+
     public static Setting CertFile { get; } = File(
         "cert-file", "The certificate of the client ports and the web port, which then speak TLS: PEM, with any intermediates after it");
 
@@ -105,6 +127,43 @@ internal static class SecuritySettings
         IsSwitch = true,
     };
 
+    public static Setting PublicPages { get; } = new(
+        "public-pages",
+        "word",
+        "false",
+        SettingRule.Boolean,
+        "Whether the web port shows the state and the log to anybody, also in plain HTTP. Keys still need a login. "
+        + "The option alone means true")
+    {
+        IsSwitch = true,
+    };
+
+    public static Setting Cors { get; } = new(
+        "cors",
+        "list of origins",
+        null,
+        new SettingRule(
+            "* or a site without a path, such as https://app.example.com",
+            text => text == SiteOptions.Any || (Uri.TryCreate(text, UriKind.Absolute, out var url) && url.Host.Length > 0
+                && text.Count(letter => letter == '/') == 2)),
+        "The sites whose pages may call the client ports from a browser")
+    {
+        IsList = true,
+        DefaultText = "none",
+    };
+
+    public static Setting AllowedHosts { get; } = new(
+        "allowed-hosts",
+        "list of hosts",
+        null,
+        new SettingRule(
+            "* or a host without a port, such as store.example.com", text => text == SiteOptions.Any || NamedEndpoint.IsHost(text)),
+        "Public DNS names by which a browser may call this node without TLS and users, besides those that it advertises")
+    {
+        IsList = true,
+        DefaultText = "none",
+    };
+
     public static Setting InitialRootPasswordFile { get; } = File(
         "initial-root-password-file",
         "Root's first password. If the store has no user root, the node adds it and enables authentication before it serves anybody. "
@@ -148,14 +207,14 @@ internal static class SecuritySettings
     /// <summary>The settings of the server and peer certificate/key pairs. With etcd's flags, those flags replace them.</summary>
     public static IReadOnlyList<Setting> Pairs { get; } =
     [
-        CertFile, KeyFile, TrustedCaFile, ClientCertAuth, ClientCertOptional, AllowedHostname, ClientCrlFile, PeerCertFile, PeerKeyFile,
-        PeerTrustedCaFile, PeerCrlFile,
+        TlsFolder, CertFile, KeyFile, TrustedCaFile, ClientCertAuth, ClientCertOptional, AllowedHostname, ClientCrlFile, PeerCertFile,
+        PeerKeyFile, PeerTrustedCaFile, PeerCrlFile,
     ];
 
     public static IReadOnlyList<Setting> All { get; } =
     [
-        .. Pairs, ClusterName, MinVersion, MaxVersion, CipherSuites, AllowPlain, WebPasswordFile, ShowKeys, InitialRootPasswordFile,
-        AuthTokenTtl, AuthTokenFixed, AnonymousMemberList, BcryptCost,
+        Insecure, .. Pairs, ClusterName, MinVersion, MaxVersion, CipherSuites, AllowPlain, WebPasswordFile, PublicPages, ShowKeys, Cors,
+        AllowedHosts, InitialRootPasswordFile, AuthTokenTtl, AuthTokenFixed, AnonymousMemberList, BcryptCost,
     ];
 
     /// <summary>Advice for an etcd flag that has no equivalent setting, in any of its spellings; null for other names.</summary>

@@ -83,6 +83,11 @@ internal sealed class SettingRelations(GivenSettings settings, SettingErrors err
             (SettingTable.WebPort, settings.Number(SettingTable.WebPort)),
             (SettingTable.PeerPort, settings.Number(SettingTable.PeerPort)),
         };
+        if (settings.Has(SettingTable.MetricsPort))
+        {
+            ports.Add((SettingTable.MetricsPort, settings.Number(SettingTable.MetricsPort)));
+        }
+
         if (settings.HasRole(Role.Client))
         {
             ports.AddRange(settings.ClientPorts().Select(port => (SettingTable.ClientPorts, port)));

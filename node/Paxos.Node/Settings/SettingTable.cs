@@ -66,6 +66,16 @@ internal static class SettingTable
     public static Setting WebPort { get; } = new(
         "web-port", "port", "8000", SettingRule.Number(1, 65_535), "The port for the web UI, status, metrics and probes (HTTP/1.1)");
 
+    public static Setting MetricsPort { get; } = new(
+        "metrics-port",
+        "port",
+        null,
+        SettingRule.Number(1, 65_535),
+        "A port for only the metrics and the probes, in plain HTTP and without a login. It names no key and no prefix")
+    {
+        DefaultText = "none",
+    };
+
     public static Setting ClientPorts { get; } = new(
         "client-ports",
         "list of ports",
@@ -331,10 +341,10 @@ internal static class SettingTable
     /// <summary>All of them, in the order of the help text.</summary>
     public static IReadOnlyList<Setting> All { get; } =
     [
-        Name, Role, Acceptors, Peers, Data, ListenAddress, AdvertiseAddress, WebPort, ClientPorts, AdvertiseClientUrls, PeerPort,
-        KeepAliveInterval, KeepAliveTimeout, ClusterId, JoinOnly, ReplaceAfter, Heartbeat, ElectionMinimum, ElectionMaximum, JournalSegment,
-        Snapshot, TrimCopies, TrimWithFewerCopies, PreferredLeaders, Memory, ValueCache, Quota, QuotaCompaction, AutoCompactionMode,
-        AutoCompactionRetention,
+        Name, Role, Acceptors, Peers, Data, ListenAddress, AdvertiseAddress, WebPort, MetricsPort, ClientPorts, AdvertiseClientUrls,
+        PeerPort, KeepAliveInterval, KeepAliveTimeout, ClusterId, JoinOnly, ReplaceAfter, Heartbeat, ElectionMinimum, ElectionMaximum,
+        JournalSegment, Snapshot, TrimCopies, TrimWithFewerCopies, PreferredLeaders, Memory, ValueCache, Quota, QuotaCompaction,
+        AutoCompactionMode, AutoCompactionRetention,
         WatchProgressNotifyInterval, MaxTxnOps, MaxRequestBytes, SlowCallTime, GossipProbeInterval, GossipAckTimeout, GossipIndirectProbes,
         GossipSuspicionMultiplier, .. ArchiveSettings.All, .. ReplicaSettings.All, .. SecuritySettings.All, LogLevel, LogFormat, Config,
     ];

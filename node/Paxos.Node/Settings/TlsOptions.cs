@@ -31,6 +31,9 @@ internal sealed record TlsOptions
 
     public string? WebPasswordFile { get; init; }
 
+    /// <summary>Whether the web port serves anybody, also in plaintext.</summary>
+    public bool HasPublicPages { get; init; }
+
     public bool HasCertificates => Server is not null || Peer is not null;
 
     /// <summary>Whether the web UI asks for a password or a certificate.</summary>

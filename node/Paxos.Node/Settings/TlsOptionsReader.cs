@@ -19,6 +19,28 @@ internal static class TlsOptionsReader
     /// <summary>The name prefixes of the suites that etcd supports. Other suites are anonymous or need other key types.</summary>
     private static readonly string[] SuitePrefixes = ["TLS_ECDHE_ECDSA_", "TLS_ECDHE_RSA_", "TLS_RSA_WITH_", "TLS_AES_", "TLS_CHACHA20_"];
 
+    /// <summary>Fills in what <see cref="TlsFolder"/> stands for.</summary>
+    public static void ExpandFolder(GivenSettings settings, SettingErrors errors)
+    {
+        if (!settings.TryGet(TlsFolder, out var given))
+        {
+            return;
+        }
+
+        var folder = given.Items[0].TrimEnd('/');
+        var own = $"{folder}/nodes/{settings.Text(SettingTable.Name)}";
+        (Setting Setting, string Value)[] values =
+        [
+            (PeerTrustedCaFile, $"{folder}/nodes-ca.crt"), (PeerCertFile, $"{own}.crt"), (PeerKeyFile, $"{own}.key"),
+            (TrustedCaFile, $"{folder}/clients-ca.crt"), (CertFile, $"{folder}/server.crt"), (KeyFile, $"{folder}/server.key"),
+            (ClientCertAuth, "true"), (WebPasswordFile, $"{folder}/web-password"),
+        ];
+        foreach (var (setting, value) in values.Where(entry => !settings.Has(entry.Setting)))
+        {
+            settings.Override(new(setting, [value], $"{TlsFolder.Name}, {given.Source}"), errors);
+        }
+    }
+
     public static void Check(GivenSettings settings, SettingErrors errors)
     {
         bool IsSet(Setting setting) => settings.Optional(setting) != setting.Default;
@@ -65,6 +87,7 @@ internal static class TlsOptionsReader
             CipherSuites = [.. settings.Items(CipherSuites).Select(name => ParseSuite(name)!.Value)],
             AllowPlain = [.. Enum.GetValues<PortKind>().Where(port => settings.Items(AllowPlain).Contains(NodeListener.NameOf(port)))],
             WebPasswordFile = settings.Optional(WebPasswordFile),
+            HasPublicPages = settings.Text(PublicPages) == "true",
         };
     }
 

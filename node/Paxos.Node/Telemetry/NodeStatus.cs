@@ -136,6 +136,9 @@ internal sealed record NodeStatus
     /// <summary>Whether authentication is enabled; false on a node whose roles do not know.</summary>
     public bool UsersEnabled { get; init; }
 
+    /// <summary>Whether anybody on the network can read and write through this node.</summary>
+    public bool AdmitsAnybody { get; init; }
+
     /// <summary>Whether the web UI asks for neither a password nor a certificate.</summary>
     public bool PageIsOpen { get; init; }
 

@@ -70,6 +70,12 @@ public sealed class AcceptorDisk
         }
     }
 
+    /// <summary>Why this blank disk, which has found no cluster and no data of one, founds none; null in any other case.</summary>
+    internal string? FoundingObstacle =>
+        IsForeign && formation.ForeignConfiguration is null && StartWait is null && node.Options.FoundingObstacle is { } obstacle
+            ? $"{node.Id.Name} finds no cluster to join, and founds none, because {obstacle.TrimEnd('.')}"
+            : null;
+
     internal DiskId Id => formation.Disk;
 
     /// <summary>Why a blank store must not start; null if this acceptor knows no reason.</summary>

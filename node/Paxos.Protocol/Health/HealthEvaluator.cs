@@ -128,6 +128,11 @@ internal static class HealthEvaluator
     private static IEnumerable<string> ListWarnings(ClusterFacts facts)
     {
         var warnings = Problem.FindAll(facts).Where(problem => problem.Hint is not null).Select(problem => problem.Text + problem.Hint);
+        if (facts.FindReporters(health => health.AdmitsAnybody).Any())
+        {
+            warnings = warnings.Append("it is open to anybody on its network");
+        }
+
         return facts.Replication switch
         {
             null or { Mode: ClusterMode.Primary } => warnings,

@@ -41,6 +41,7 @@ internal static class HealthFields
         .Field(28, (long?)report.StartWait)
         .Field(29, (long?)report.TrimCopies)
         .Field(30, report.DiskForecastBytes)
+        .Field(31, report.AdmitsAnybody)
         .EndFields();
 
     public static HealthReport Health(this ref ByteReader reader)
@@ -60,6 +61,7 @@ internal static class HealthFields
             RestoreMode = fields.Choice<ClusterMode>(6),
             StartWait = fields.Choice<Lifecycle.StartDecision>(28),
             HasUsers = fields.Flag(7),
+            AdmitsAnybody = fields.Flag(31),
             Memory = (Size(8), fields.Choice<MemorySource>(9)) is ( > 0 and long bytes, { } source) ? (bytes, source) : null,
             DiskBytes = Size(10),
             DiskForecastBytes = Size(30),

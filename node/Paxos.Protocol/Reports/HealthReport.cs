@@ -38,8 +38,11 @@ internal sealed record HealthReport
     /// <summary>Why it lets no blank store start.</summary>
     public Lifecycle.StartDecision? StartWait { get; init; }
 
-    /// <summary>Its learner has authentication enabled and no leader, so a client node that starts cannot ask it.</summary>
+    /// <summary>Its learner has authentication enabled. Nodes that cannot ask a learner go by this.</summary>
     public bool HasUsers { get; init; }
+
+    /// <summary>Anybody on its network can read and write through it.</summary>
+    public bool AdmitsAnybody { get; init; }
 
     /// <summary>The largest store that fits into its learner's memory.</summary>
     public (long Bytes, MemorySource Source)? Memory { get; init; }

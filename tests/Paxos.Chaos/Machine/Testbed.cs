@@ -109,7 +109,7 @@ internal sealed class Testbed
         var script = Path.Combine(folder, $"{node.Name}.sh");
         var address = network?.Address ?? "127.0.0.1";
         var mebibytes = node.Roles.Contains("learner", StringComparison.Ordinal) ? LearnerMebibytes : OtherMebibytes;
-        var options = $"--listen-address {address}{(hasCgroup ? "" : $" --memory-mebibytes {mebibytes}")}";
+        var options = $"--insecure --listen-address {address}{(hasCgroup ? "" : $" --memory-mebibytes {mebibytes}")}";
         var enter = string.Join(' ', network?.Enter ?? []);
         await File.WriteAllTextAsync(script, $"#!/bin/sh\nexec {enter} '{NodeUnderTest.Path}' \"$@\" {options}\n");
         await Shell.RunAsync("chmod", "u+x", script);

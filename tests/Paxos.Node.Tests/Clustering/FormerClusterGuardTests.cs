@@ -47,7 +47,7 @@ public sealed class FormerClusterGuardTests
         string[] settings =
         [
             "--name", "n1", "--role", "proposer,acceptor,learner,client", "--acceptors", "n1=n1:7000", "--data", scratch.Path,
-            "--listen-address", "0.0.0.0", "--advertise-address", "n1",
+            "--listen-address", "0.0.0.0", "--advertise-address", "n1", "--insecure",
         ];
         var options = NodeOptionsReader.Read(settings, new Dictionary<string, string>(), out _)!;
         var guard = new FormerClusterGuard(options, former, new NodeGate(clock), clock, NullLogger<FormerClusterGuard>.Instance);

@@ -18,7 +18,7 @@ public sealed class SettingReferenceTests
         ["gossip-probe-interval-milliseconds"] = "Gossip",
         ["archive"] = "Archive and restore",
         ["replica-of"] = "Replica cluster",
-        ["cert-file"] = "TLS and users",
+        ["insecure"] = "TLS and users",
         ["log-level"] = "Log and configuration",
     };
 

@@ -1,9 +1,12 @@
 using System.Diagnostics;
 using System.Net;
+using System.Net.WebSockets;
 using System.Text;
+using System.Text.Json.Nodes;
 using Grpc.Net.Client;
 using Microsoft.AspNetCore.Routing;
 using Microsoft.AspNetCore.Routing.Patterns;
+using Paxos.Node.ClientApi.Guarding;
 using Paxos.Node.Observability.Pages;
 using Paxos.Node.Tests.Cli;
 using Paxos.Node.Tests.Disk;
@@ -18,7 +21,7 @@ namespace Paxos.Node.Tests.Processes;
 public sealed class PageAccessTests : IAsyncLifetime, IDisposable
 {
     private static readonly string[] Probes = ["/health", "/livez/", "/metrics", "/readyz", "/readyz/", "/version"];
-    private static readonly string[] Open = [.. Probes, "/api/login", "/healthz"];
+    private static readonly string[] Open = [.. Probes, "/api/login", "/api/logout", "/healthz"];
     private static readonly string[] Status =
         ["/", "/api/overview", "/api/status", "/debug/vars", "/nodes/default", "/nodes/default/status.json", "/status.json"];
 
@@ -54,7 +57,8 @@ public sealed class PageAccessTests : IAsyncLifetime, IDisposable
     [Fact]
     public async Task Every_page_on_every_port_needs_the_right_to_its_facts()
     {
-        await AssertServedAsync(clientUrl, authorization: "", [.. Probes, "/healthz", .. Status, .. Logs]);
+        await AssertServedAsync(clientUrl, authorization: "", [.. Probes, "/api/logout", "/healthz", .. Status, .. Logs]);
+        await AssertServedAsync(metricsUrl, authorization: "", Probes);
         using var channel = GrpcChannel.ForAddress(clientUrl);
         var token = (await (await EnableAsync(channel)).LogInAsync("guest"))[0].Value;
 
@@ -67,7 +71,7 @@ public sealed class PageAccessTests : IAsyncLifetime, IDisposable
         await AssertServedAsync(clientUrl, Basic("guest"), [.. Open, .. Status]);
         await AssertServedAsync(clientUrl, token, [.. Open, .. Status]);
         await AssertServedAsync(clientUrl, Basic("root"), [.. Open, .. Status, .. Logs]);
-        await AssertServedAsync(metricsUrl, Basic("guest"), [.. Probes, "/debug/vars"]);
+        await AssertServedAsync(metricsUrl, Basic("guest"), Probes);
 
         // So the pages above are all that there are.
         var unlisted = new RouteEndpointBuilder(null, RoutePatternFactory.Parse("/new"), order: 0);
@@ -90,10 +94,48 @@ public sealed class PageAccessTests : IAsyncLifetime, IDisposable
         {
             using var request = new HttpRequestMessage(HttpMethod.Post, $"{clientUrl}/api/login") { Content = new StringContent("{}") };
             request.Headers.TryAddWithoutValidation("Authorization", authorization);
-            request.Headers.Add(ClusterEndpoints.PageHeader, "1");
+            request.Headers.Add(SiteGuard.PageHeader, "1");
             using var response = await http.SendAsync(request);
             return await response.Content.ReadAsStringAsync();
         }
+    }
+
+    [Fact]
+    public async Task A_login_of_the_web_UI_serves_only_its_queries_and_ends_with_the_logout()
+    {
+        using var channel = GrpcChannel.ForAddress(clientUrl);
+        await EnableAsync(channel);
+        var (_, login) = await PostAsync("/api/login", $$"""{"name": "root", "password": "{{Password}}"}""");
+        var session = ("token", (string)JsonNode.Parse(login)!["token"]!);
+        Assert.Equal(HttpStatusCode.OK, (await PostAsync("/api/keys", "{}", session)).Status);
+        Assert.Equal(HttpStatusCode.Unauthorized, (await PostAsync("/v3/kv/range", """{"key":"YQ=="}""", session)).Status);
+
+        await PostAsync("/api/logout", "{}", session);
+
+        Assert.Contains("Log in again", (await PostAsync("/api/keys", "{}", session)).Body, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task A_page_of_another_site_neither_reads_nor_deletes()
+    {
+        const string Key = """{"key":"YQ=="}""";
+        await RunAsync("put", "a", "secret");
+        using var socket = new ClientWebSocket { Options = { Proxy = null, CollectHttpResponseDetails = true } };
+        socket.Options.SetRequestHeader("Origin", "http://other.example");
+        using var page = new HttpRequestMessage(HttpMethod.Get, $"{clientUrl}/logs") { Headers = { Host = "other.example" } };
+        using var delete = new HttpRequestMessage(HttpMethod.Post, $"{clientUrl}/v3/kv/deleterange") { Content = new StringContent(Key) };
+        delete.Headers.Add("Origin", "http://other.example");
+
+        await Assert.ThrowsAsync<WebSocketException>(
+            () => socket.ConnectAsync(new Uri($"ws{clientUrl[4..]}/v3/kv/range"), CancellationToken.None));
+        var (rebound, _) = await PostAsync("/v3/kv/range", Key, ("Host", "other.example"), ("Origin", "http://other.example"));
+        using var log = await http.SendAsync(page);
+        using var deleted = await http.SendAsync(delete);
+
+        Assert.Equal(
+            [HttpStatusCode.Forbidden, HttpStatusCode.MisdirectedRequest, HttpStatusCode.MisdirectedRequest, HttpStatusCode.Forbidden],
+            [socket.HttpStatusCode, rebound, log.StatusCode, deleted.StatusCode]);
+        Assert.Contains("c2VjcmV0", (await PostAsync("/v3/kv/range", Key)).Body, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -123,7 +165,8 @@ public sealed class PageAccessTests : IAsyncLifetime, IDisposable
             "the status is refused", async () => (await RunAsync("status")).Error.Contains(reason, StringComparison.Ordinal));
         using var channel = GrpcChannel.ForAddress(clientUrl);
         Assert.Equal(unrefused, string.Join(' ', await AllMethods.FindUnrefusedAsync(channel, [], reason)));
-        Assert.Empty((await FindServedAsync(clientUrl, "")).Concat(await FindServedAsync(metricsUrl, "")).Except([.. Probes, "/healthz"]));
+        Assert.Empty((await FindServedAsync(clientUrl, "")).Concat(await FindServedAsync(metricsUrl, ""))
+            .Except([.. Probes, "/api/logout", "/healthz"]));
         using var page = await SendAsync(clientUrl, "/view-logs", "");
         Assert.Contains(reason, await page.Content.ReadAsStringAsync(), StringComparison.Ordinal);
     }
@@ -180,11 +223,24 @@ public sealed class PageAccessTests : IAsyncLifetime, IDisposable
         if (path.StartsWith("/api/", StringComparison.Ordinal) && !Status.Contains(path))
         {
             request.Method = HttpMethod.Post;
-            request.Headers.Add(ClusterEndpoints.PageHeader, "1");
+            request.Headers.Add(SiteGuard.PageHeader, "1");
             request.Content = new StringContent(path == "/api/login" ? $$"""{"name": "guest", "password": "{{Password}}"}""" : "{}");
         }
 
         return await http.SendAsync(request, HttpCompletionOption.ResponseHeadersRead);
+    }
+
+    private async Task<(HttpStatusCode Status, string Body)> PostAsync(
+        string path, string body, params (string Name, string Value)[] headers)
+    {
+        using var request = new HttpRequestMessage(HttpMethod.Post, clientUrl + path) { Content = new StringContent(body) };
+        foreach (var (name, value) in headers.Append((SiteGuard.PageHeader, "1")))
+        {
+            request.Headers.Add(name, value);
+        }
+
+        using var response = await http.SendAsync(request);
+        return (response.StatusCode, await response.Content.ReadAsStringAsync());
     }
 
     private async Task AsRootAsync(params string[] arguments) =>

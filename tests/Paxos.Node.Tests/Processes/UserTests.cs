@@ -214,7 +214,7 @@ public sealed class UserTests
         async Task<string> SearchMergedLogAsync(string search)
         {
             using var question = new StringContent($$"""{"search":"{{search}}"}""");
-            question.Headers.Add(ClusterEndpoints.PageHeader, "1");
+            question.Headers.Add(SiteGuard.PageHeader, "1");
             using var answer = await http.PostAsync(new Uri("/api/log", UriKind.Relative), question);
             return await answer.EnsureSuccessStatusCode().Content.ReadAsStringAsync();
         }

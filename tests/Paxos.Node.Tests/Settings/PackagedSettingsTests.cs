@@ -9,8 +9,8 @@ public sealed partial class PackagedSettingsTests
     private const string Header = """
         # Settings of paxos-node. After a change: systemctl restart paxos-node
         #
-        # As installed, this is a single node that only this machine can reach. For a cluster, set name, acceptors and
-        # listenAddress on each machine before the first start; see /usr/share/doc/paxos-node/docs/start/install.md.
+        # As installed, this is a single node that only this machine can reach. For a cluster, set name, acceptors, tlsFolder
+        # and listenAddress on each machine before the first start; see /usr/share/doc/paxos-node/docs/operate/machines.md.
         # A setting behind '#' shows its default.
 
         """;

@@ -1,4 +1,5 @@
 using Grpc.Core;
+using Paxos.Cli.Local;
 using Paxos.Node.Protos.Etcd;
 using Paxos.Processes.Isolation;
 using Paxos.Processes.Slowness;
@@ -16,6 +17,7 @@ internal sealed class IsolatedCluster : IAsyncDisposable
     private readonly Undo undo = new(new Progress(Console.Error));
     private readonly string folder = Directory.CreateTempSubdirectory("paxos-isolated-").FullName;
     private readonly List<IsolatedMember> members = [];
+    private IReadOnlyList<NodeNetwork> networks = [];
 
     public IReadOnlyList<IsolatedMember> Members => members;
 
@@ -24,10 +26,10 @@ internal sealed class IsolatedCluster : IAsyncDisposable
     /// <summary>Our nodes; null for etcd.</summary>
     public ProcessCluster? Nodes { get; private set; }
 
-    public async Task StartAsync(string program, bool isCombined, bool hasTls = false, bool hasArchive = false)
+    /// <summary>Lays out our nodes; none runs yet.</summary>
+    public async Task<ProcessCluster> PlaceAsync(string program, IReadOnlyList<LocalNode> layout, bool hasTls, params string[] settings)
     {
-        var layout = isCombined ? ClusterShape.PlaceCombined(3) : new ClusterShape().Place();
-        var networks = await Networks.MakeAsync(layout.Count, undo);
+        networks = await Networks.MakeAsync(layout.Count, undo);
         var places = new List<NodePlace>();
         foreach (var (node, network) in layout.Zip(networks))
         {
@@ -35,10 +37,16 @@ internal sealed class IsolatedCluster : IAsyncDisposable
             places.Add(new NodePlace(node, network.Address, script));
         }
 
-        string[] settings = hasArchive ? [$"archive: {MakeFolder("archive")}"] : [];
-        settings = hasTls ? [.. settings, "clientCertAuth: true"] : settings;
         var cluster = Nodes = new ProcessCluster(MakeFolder("cluster"), places, hasTls, settings);
         undo.Add("the nodes", () => cluster.DisposeAsync().AsTask());
+        return cluster;
+    }
+
+    public async Task StartAsync(string program, bool isCombined, bool hasTls = false, bool hasArchive = false)
+    {
+        var layout = isCombined ? ClusterShape.PlaceCombined(3) : new ClusterShape().Place();
+        string[] archive = hasArchive ? [$"archive: {MakeFolder("archive")}"] : [];
+        var cluster = await PlaceAsync(program, layout, hasTls, [.. archive, hasTls ? "clientCertAuth: true" : "insecure: true"]);
         cluster.StartMissing();
         await cluster.UntilReadyAsync();
         members.AddRange(cluster.Nodes.Select((node, index) => new IsolatedMember(
@@ -52,7 +60,7 @@ internal sealed class IsolatedCluster : IAsyncDisposable
 
     public async Task StartEtcdAsync(string program)
     {
-        var networks = await Networks.MakeAsync(3, undo);
+        networks = await Networks.MakeAsync(3, undo);
         var cluster = networks
             .Select((network, index) =>
                 new EtcdMember($"member{index}", $"{folder}/member{index}", [.. network.Enter, program]) { Host = network.Address })

@@ -13,25 +13,41 @@ using Paxos.Protocol.Messages;
 namespace Paxos.Node.ClientApi.Browsing;
 
 /// <summary>Serves the web UI's read-only queries of the store, with the permissions of the logged-in user.</summary>
-internal sealed class PageQueries(EtcdStore store, UsageService usage, AuthService auth)
+internal sealed class PageQueries(EtcdStore store, UsageService usage, AuthService auth, PageSessions sessions)
 {
     public const string LogIn = "login";
+    public const string LogOut = "logout";
+
+    public static readonly Status SessionEnded = new(StatusCode.Unauthenticated, "The session has ended. Log in again.");
 
     /// <summary>The paths below <c>/api/</c>.</summary>
-    public static IReadOnlyList<string> Names { get; } = [LogIn, "keys", "versions", "leases", "usage", "top", "quotas"];
+    public static IReadOnlyList<string> Names { get; } = [LogIn, LogOut, "keys", "versions", "leases", "usage", "top", "quotas"];
 
     /// <returns>The response as JSON.</returns>
     /// <exception cref="RpcException">The query is malformed or refused, or the store does not respond.</exception>
     public async Task<string> RespondAsync(PageQuestion query, ServerCallContext context)
     {
+        var headers = context.GetHttpContext().Request.Headers;
+        var session = headers[Credentials.TokenHeader].ToString();
+        if (query.Name == LogOut)
+        {
+            sessions.End(session);
+            return "{}";
+        }
+
         if (query.Name != LogIn)
         {
+            if (PageSessions.FindNode(session) is not null)
+            {
+                headers[Credentials.TokenHeader] = sessions.FindToken(session) ?? throw new RpcException(SessionEnded);
+            }
+
             await CheckCallerAsync(query, context);
         }
 
         return JsonMessages.Format(query.Name switch
         {
-            LogIn => await auth.Authenticate(Parse<AuthenticateRequest>(), context),
+            LogIn => BeginSession(await auth.Authenticate(Parse<AuthenticateRequest>(), context)),
             "keys" => await usage.ListKeys(Parse<ListKeysRequest>(), context),
             "versions" => await usage.ListVersions(Parse<ListVersionsRequest>(), context),
             "leases" => await usage.ListLeasedKeys(Parse<ListLeasedKeysRequest>(), context),
@@ -45,6 +61,8 @@ internal sealed class PageQueries(EtcdStore store, UsageService usage, AuthServi
             where T : IMessage, new() =>
             (T)JsonMessages.Parse(new ReadOnlySequence<byte>(Encoding.UTF8.GetBytes(query.Json)), new T().Descriptor);
     }
+
+    private AuthenticateResponse BeginSession(AuthenticateResponse login) => new() { Token = sessions.Begin(login.Token) };
 
     // Only a login token authenticates the caller. A client certificate belongs to the forwarding node, or was sent by a browser without
     // the user's intent.
@@ -64,7 +82,7 @@ internal sealed class PageQueries(EtcdStore store, UsageService usage, AuthServi
             throw new RpcException(new Status(
                 StatusCode.PermissionDenied,
                 $"The cluster has no users, so the web UI shows keys only with the setting {SecuritySettings.ShowKeys.Name}, "
-                + "and only if the page is opened at localhost or an IP address. Turn that setting on, or enable authentication."));
+                + "and only under a name that no other site can have. Turn that setting on, or enable authentication."));
         }
     }
 }

@@ -45,7 +45,7 @@ internal sealed class CallGuard(
             return Task.CompletedTask;
         }
 
-        return IsExempt(method) ? next(http) : GuardAsync(http, method, next);
+        return IsExempt(http, method) ? next(http) : GuardAsync(http, method, next);
     }
 
     /// <summary>Whether the caller has a right according to one learner's possibly stale state, or auth is disabled.</summary>
@@ -62,13 +62,13 @@ internal sealed class CallGuard(
                 StatusCode.PermissionDenied, $"{method.FullName} has no access rule, so it is denied. Report this as a bug."));
         }
 
-        if (IsExempt(method))
+        if (IsExempt(http, method))
         {
             return;
         }
 
         var credentials = Credentials.Of(http);
-        if (rule is CallRule.ByStore or CallRule.Root && IsClosed)
+        if (rule is CallRule.ByStore or CallRule.Root && (IsClosed || store.MayBeStranger(credentials)))
         {
             await store.AdmitAsync(credentials, isAccessCheck: false, FindDeadline(http), http.RequestAborted);
         }
@@ -101,11 +101,15 @@ internal sealed class CallGuard(
 
     // Once the rights are known, ByStore methods need no check here: the learner authorizes each of their operations. Until then, the
     // service decides about Reinitialize and Resynchronize. A store that waits for its upload has no users, and takes only that one file.
-    private bool IsExempt(IMethod method) => (options.ListsMembersToAnybody && method.FullName == MemberList)
-        || (method.FullName is Reinitialize or Resynchronize && IsClosed)
+    private bool IsExempt(HttpContext http, IMethod method) => (options.ListsMembersToAnybody && method.FullName == MemberList)
+        || (method.FullName is Reinitialize or Resynchronize && IsClosed && !MayBeStranger(http))
         || (method.FullName == Upload && !authState.IsEnabled && (IsClosed || !node.IsOpen))
         || (CallRules.ByMethod.TryGetValue(method.FullName, out var rule)
-            && (rule is CallRule.Anybody or CallRule.ByService || (rule == CallRule.ByStore && !IsClosed)));
+            && (rule is CallRule.Anybody or CallRule.ByService || (rule == CallRule.ByStore && !IsClosed && !MayBeStranger(http))));
+
+    // The first two checks spare most calls the parsing of their credentials.
+    private bool MayBeStranger(HttpContext http) =>
+        store.Strangers != StrangerRule.Admitted && !authState.IsEnabled && store.MayBeStranger(Credentials.Of(http));
 
     // The status keeps etcd's text, by which clients know that they must log in.
     private RpcException RefuseMemberListWithHint(Credentials credentials, Status refusal)
@@ -145,6 +149,7 @@ internal sealed class CallGuard(
         FailedResult? DecideAlone() => store.FindModeRefusal(isAccessCheck: true) switch
         {
             { } refusal => throw refusal,
+            _ when store.Strangers == StrangerRule.Refused && store.FindStrangerRefusal(credentials) is { } refusal => throw refusal,
             _ => authState.IsEnabled && credentials.Identify(authState) is null ? credentials.Refusal : null,
         };
     }

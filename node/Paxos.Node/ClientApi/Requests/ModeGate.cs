@@ -12,12 +12,19 @@ internal sealed class ModeGate(TimeProvider time)
 
     private volatile Closure? closure;
     private volatile bool isAskingPartner;
+    private volatile StrangerRule strangers;
 
     /// <summary>Null while the rights are known.</summary>
     public Closure? Closure
     {
         get => closure;
         set => closure = value;
+    }
+
+    public StrangerRule Strangers
+    {
+        get => strangers;
+        set => strangers = value;
     }
 
     /// <inheritdoc cref="NodeMode.IsAskingPartner"/>
@@ -50,4 +57,15 @@ internal sealed class ModeGate(TimeProvider time)
 
         return Closure;
     }
+}
+
+/// <summary>What a caller without a certificate gets while the store has no users.</summary>
+internal enum StrangerRule
+{
+    Admitted,
+
+    /// <summary>The node has not found its cluster, which may be closed.</summary>
+    Unknown,
+
+    Refused,
 }

@@ -18,8 +18,13 @@ namespace Paxos.Node.ClientApi.Requests;
 /// </summary>
 internal class StoreGateway(RequestStages stages, INodeStatusSource status, TimeProvider timeProvider, ApiConventions conventions)
 {
+    public const string StrangerAdvice = "The cluster is closed and has no users, so it serves only callers with a client certificate. "
+        + "Start the client nodes with initial-root-password-file, or with insecure. A replica has the users of its source.";
+
     /// <inheritdoc cref="CallerStage.KnowsUsers"/>
     public bool KnowsUsers => stages.Caller.KnowsUsers;
+
+    public StrangerRule Strangers => stages.Mode.Strangers;
 
     public CallRecorder Recorder => stages.Recorder;
 
@@ -78,7 +83,7 @@ internal class StoreGateway(RequestStages stages, INodeStatusSource status, Time
     {
         var start = timeProvider.GetTimestamp();
         var left = deadline;
-        if (!stages.Node.IsOpen || stages.Mode.Closure is not null)
+        if (!stages.Node.IsOpen || stages.Mode.Closure is not null || MayBeStranger(credentials))
         {
             await AdmitAsync(credentials, RequestRules.IsAccessCheck(operation, kind), left, cancellationToken);
             left = TimeLeft(deadline, start);
@@ -128,7 +133,7 @@ internal class StoreGateway(RequestStages stages, INodeStatusSource status, Time
             await stages.Node.WaitForStartAsync(deadline, cancellationToken);
         }
 
-        if (credentials == Credentials.Node || FindModeRefusal(isAccessCheck) is null)
+        if (credentials == Credentials.Node || (FindModeRefusal(isAccessCheck) is null && !MayBeStranger(credentials)))
         {
             return;
         }
@@ -140,11 +145,24 @@ internal class StoreGateway(RequestStages stages, INodeStatusSource status, Time
             await stages.Mode.WaitAsync(KnowsUsers ? TimeSpan.Zero : TimeLeft(deadline, start), cancellationToken);
         }
 
-        if (FindModeRefusal(isAccessCheck) is { } refusal)
+        if ((FindModeRefusal(isAccessCheck) ?? FindStrangerRefusal(credentials)) is { } refusal)
         {
             throw refusal;
         }
     }
+
+    /// <summary>Whether a closed cluster may have to refuse the caller, unless it turns out to have users.</summary>
+    public bool MayBeStranger(Credentials credentials) =>
+        stages.Mode.Strangers != StrangerRule.Admitted && !KnowsUsers && !credentials.HasCertificate && credentials != Credentials.Node;
+
+    /// <summary>The error for a caller whom neither users nor a certificate admit to a closed cluster; null for any other.</summary>
+    public RpcException? FindStrangerRefusal(Credentials credentials) => (MayBeStranger(credentials), stages.Node.IsOpen) switch
+    {
+        (false, _) => null,
+        (true, true) when stages.Mode.Strangers == StrangerRule.Refused => new(new Status(StatusCode.PermissionDenied, StrangerAdvice)),
+        _ => conventions.ToException(
+            new ClientResponse(0, ClientResponseKind.Unavailable, default, "this node cannot check its callers yet"), status.Last.Service),
+    };
 
     /// <summary>After all nodes were down, waits until this one has asked whether its standby was promoted.</summary>
     /// <exception cref="RpcException">That has not happened in time.</exception>
@@ -175,7 +193,7 @@ internal class StoreGateway(RequestStages stages, INodeStatusSource status, Time
         using var clusterWait = credentials.Trace?.Measure(CallWait.Cluster);
 
         // If auth is disabled, everybody has every permission.
-        var isClosed = stages.Mode.Closure is not null;
+        var isClosed = stages.Mode.Closure is not null || MayBeStranger(credentials);
         var state = KnowsUsers ? null : await ReadSecretsAsync(string.Empty, kind, deadline, cancellationToken);
         return state is { State.IsEnabled: false } && !isClosed
             ? state

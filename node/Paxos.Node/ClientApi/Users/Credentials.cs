@@ -30,6 +30,9 @@ internal sealed class Credentials
 
     public IPAddress? Address { get; private init; }
 
+    /// <summary>Whether a trusted CA has vouched for the caller.</summary>
+    public bool HasCertificate { get; private init; }
+
     /// <summary>The user name with which the last operation was sent; empty while auth is disabled.</summary>
     public string User { get; set; } = string.Empty;
 
@@ -61,12 +64,14 @@ internal sealed class Credentials
         var headers = http.Request.Headers;
         var header = headers[TokenHeader] is [{ Length: > 0 } tokenValue, ..] ? tokenValue : null;
         header ??= headers.Authorization is [{ Length: > 0 } authorization, ..] ? authorization : null;
+
+        // CSRF protection: a browser sends its client certificate for any web page, so ignore it if there is an Origin header.
+        var identity = headers.Origin.Count == 0 ? http.Features.Get<RemoteIdentity>() : null;
         return new Credentials
         {
             token = header?.StartsWith(Bearer, StringComparison.OrdinalIgnoreCase) == true ? header[Bearer.Length..] : header,
-
-            // CSRF protection: a browser sends its client certificate for any web page, so ignore it if there is an Origin header.
-            certificateUser = header is null && headers.Origin.Count == 0 ? http.Features.Get<RemoteIdentity>()?.User : null,
+            certificateUser = header is null ? identity?.User : null,
+            HasCertificate = identity?.Chain is not null,
             Address = http.Connection.RemoteIpAddress,
             Connection = CallerConnection.Of(http),
             Trace = CallTrace.Of(http),

@@ -9,6 +9,8 @@ internal sealed record NodeIdentity(string Name, string PeerAddress, ClusterToke
 {
     /// <summary>The cluster that certificates must name.</summary>
     public string ClusterName { get; init; } = TlsOptions.DefaultClusterName;
+
+    public ClosedMark? Closed { get; init; }
 }
 
 /// <summary>Where an address comes from.</summary>

@@ -30,6 +30,7 @@ internal sealed class OutgoingFrame(LinkFrame content, NodeIdentity self)
             Sender = self.Name,
             SenderAddress = self.PeerAddress,
             ClusterId = content.ClusterId,
+            IsClosed = self.Closed?.Covers(content.ClusterId) == true,
             Epoch = content.Epoch,
             Date = DateTimeOffset.UtcNow.ToUnixTimeMilliseconds(),
             WantsReceipt = content.WantsReceipt,

@@ -5,8 +5,11 @@ using Paxos.Node.Telemetry.Logging;
 
 namespace Paxos.Node.Network.Peers;
 
-/// <summary>Authorizes calls on a peer port with TLS. It runs before routing, so a method without a rule is refused.</summary>
-internal sealed class PeerAccess(NodeOptions options, AuditLog audit) : IStartupFilter
+/// <summary>
+/// Authorizes calls on a peer port with TLS or etcd's flags. It runs before routing, so a method without a rule is refused.
+/// </summary>
+/// <param name="members">Null without etcd's flags.</param>
+internal sealed class PeerAccess(NodeOptions options, AuditLog audit, MemberAdmission? members = null) : IStartupFilter
 {
     private static readonly string[] NodeRoles = ["proposer", "acceptor", "learner", "client"];
     private static readonly string[] AdminRoles = [NodeUri.OperatorRole, "client"];
@@ -43,7 +46,7 @@ internal sealed class PeerAccess(NodeOptions options, AuditLog audit) : IStartup
     };
 
     public Action<IApplicationBuilder> Configure(Action<IApplicationBuilder> next) =>
-        options.Tls.Peer is null ? next : app => next(app.Use(Wrap));
+        options.Tls.Peer is null && members is null ? next : app => next(app.Use(Wrap));
 
     private RequestDelegate Wrap(RequestDelegate next) => http =>
     {
@@ -67,8 +70,18 @@ internal sealed class PeerAccess(NodeOptions options, AuditLog audit) : IStartup
             return new Status(StatusCode.Unimplemented, $"The peer port of {options.Name} does not serve {method}. Try a client port.");
         }
 
+        // The frames of a stream name their sender themselves.
+        var caller = http.Features.Get<RemoteIdentity>();
+        if (members is not null && caller is not { Uris.Count: > 0 } && !method.StartsWith("/paxos.v1.Peer/", StringComparison.Ordinal)
+            && !members.AdmitsCall(http.Request.Headers[MemberAdmission.SenderHeader]))
+        {
+            var advice = $"The peer port of {options.Name} serves only the members. Call a client URL.";
+            audit.Refuse(caller?.Subject ?? AuditLog.From(http), AuditLog.From(http), method, advice);
+            return new Status(StatusCode.PermissionDenied, advice);
+        }
+
         // Plaintext comes this far only where the settings allow it.
-        if (http.Features.Get<RemoteIdentity>() is not { } caller || roles.Any(role => caller.HasRole(cluster, role)))
+        if (caller is null || roles.Any(role => caller.HasRole(cluster, role)))
         {
             return null;
         }

@@ -13,14 +13,15 @@ internal sealed class PeerConnection : IDisposable
     private readonly IDisposable registration;
     private int connectAttempts;
 
-    public PeerConnection(Uri address, Stream stream, RemoteIdentity? identity, OpenConnections connections)
+    /// <param name="sender">The value of <see cref="MemberAdmission.SenderHeader"/>.</param>
+    public PeerConnection(Uri address, Stream stream, RemoteIdentity? identity, OpenConnections connections, string sender)
     {
         this.stream = stream;
         Identity = identity;
         registration = connections.AddDialled(identity);
         Channel = GrpcChannel.ForAddress(address, new GrpcChannelOptions
         {
-            HttpHandler = new SocketsHttpHandler
+            HttpHandler = new SenderHandler(sender, new SocketsHttpHandler
             {
                 ConnectCallback = (_, _) => Interlocked.Increment(ref connectAttempts) == 1
                     ? ValueTask.FromResult(stream)
@@ -31,7 +32,7 @@ internal sealed class PeerConnection : IDisposable
                 UseProxy = false,
                 UseCookies = false,
                 ActivityHeadersPropagator = null,
-            },
+            }),
             DisposeHttpClient = true,
             MaxSendMessageSize = WireMapping.FrameBytesMax,
             MaxReceiveMessageSize = PeerResponseBytesMax,
@@ -53,5 +54,14 @@ internal sealed class PeerConnection : IDisposable
         Channel.Dispose();
         stream.Dispose();
         registration.Dispose();
+    }
+
+    private sealed class SenderHandler(string sender, HttpMessageHandler inner) : DelegatingHandler(inner)
+    {
+        protected override Task<HttpResponseMessage> SendAsync(HttpRequestMessage request, CancellationToken cancellationToken)
+        {
+            request.Headers.TryAddWithoutValidation(MemberAdmission.SenderHeader, sender);
+            return base.SendAsync(request, cancellationToken);
+        }
     }
 }

@@ -17,7 +17,7 @@ internal sealed class PeerRefusedException(string message) : RpcException(new St
 }
 
 /// <summary>Opens every connection to another node. Thread-safe.</summary>
-internal sealed class PeerDialler(NodeCertificates certificates, OpenConnections connections)
+internal sealed class PeerDialler(NodeCertificates certificates, OpenConnections connections, NodeIdentity self, ClusterIdFilter cluster)
 {
     public HostResolver Resolver { get; init; } = HostResolver.Default;
 
@@ -31,6 +31,7 @@ internal sealed class PeerDialler(NodeCertificates certificates, OpenConnections
         string name, string address, TimeSpan connectTimeout, CancellationToken cancellationToken)
     {
         PeerHandshake? handshake = null;
+        var sender = MemberAdmission.Introduce(self, cluster.ClusterId);
         try
         {
             // The scheme stays http because the channel gets a stream that is encrypted already.
@@ -42,7 +43,7 @@ internal sealed class PeerDialler(NodeCertificates certificates, OpenConnections
             {
                 if (await TryTlsAsync(await OpenAsync(uri, connectTimeout, cancellationToken), handshake, cancellationToken) is { } secured)
                 {
-                    return new PeerConnection(uri, secured, handshake.Identity!, connections);
+                    return new PeerConnection(uri, secured, handshake.Identity!, connections, sender);
                 }
 
                 if (!certificates.Options.Tls.AllowsPlain(PortKind.Peer))
@@ -53,7 +54,7 @@ internal sealed class PeerDialler(NodeCertificates certificates, OpenConnections
                 }
             }
 
-            return new PeerConnection(uri, await OpenAsync(uri, connectTimeout, cancellationToken), identity: null, connections);
+            return new PeerConnection(uri, await OpenAsync(uri, connectTimeout, cancellationToken), identity: null, connections, sender);
         }
         catch (Exception failure) when (failure is AuthenticationException or CryptographicException || handshake?.Fault is not null)
         {

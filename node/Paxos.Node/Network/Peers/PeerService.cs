@@ -14,6 +14,7 @@ namespace Paxos.Node.Network.Peers;
 /// Receives frames (batches of messages) from peers, validates them, and queues their messages in the event loop's inbox. If that is full,
 /// the messages are dropped.
 /// </summary>
+/// <param name="members">Null without etcd's flags.</param>
 internal sealed partial class PeerService(
     NodeIdentity self,
     Inbox inbox,
@@ -29,7 +30,8 @@ internal sealed partial class PeerService(
     IHostApplicationLifetime lifetime,
     LogThrottle throttle,
     AuditLog audit,
-    ILogger<PeerService> logger) : Peer.PeerBase
+    ILogger<PeerService> logger,
+    MemberAdmission? members = null) : Peer.PeerBase
 {
     public override async Task<FramesEnd> Frames(IAsyncStreamReader<Frame> requestStream, ServerCallContext context)
     {
@@ -49,6 +51,7 @@ internal sealed partial class PeerService(
         var http = context.GetHttpContext();
         var caller = http.Features.Get<RemoteIdentity>();
         var senderCheck = caller is null ? null : new SenderCheck(caller, self.ClusterName, AuditLog.From(http), audit);
+        var admission = members is null || caller is { Uris.Count: > 0 } ? null : new SenderAdmission(members, clusterIdFilter);
         var distrusted = caller?.Distrusted ?? CancellationToken.None;
 
         // When this process stops, it ends the streams itself, because their senders would keep them open.
@@ -70,8 +73,11 @@ internal sealed partial class PeerService(
                 }
 
                 WireMapping.JoinFragments(frame, fragments);
-                Receive(frame, batches, hasOtherToken);
-                lastFrame = frame;
+                if (admission?.Admits(frame) != false)
+                {
+                    Receive(frame, batches, hasOtherToken);
+                    lastFrame = frame;
+                }
             }
 
             ForgetSender(lastFrame);
@@ -130,6 +136,7 @@ internal sealed partial class PeerService(
         }
 
         CheckName(frame);
+        self.Closed?.Observe(frame);
         backlogs.OnFrame(frame.Sender, frame.BacklogMilliseconds);
         addresses.Update(frame.Sender, frame.SenderAddress, AddressSource.Frame);
         if (frame.Parcels.Count > 0)

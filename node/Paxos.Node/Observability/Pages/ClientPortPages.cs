@@ -1,6 +1,7 @@
 using System.Text;
 using System.Text.Json.Nodes;
 using Paxos.Node.Network.Connections;
+using Paxos.Node.Settings;
 using Paxos.Node.Telemetry;
 using Paxos.Node.Telemetry.Events;
 using Paxos.Node.Telemetry.Logging;
@@ -43,7 +44,10 @@ internal sealed class ClientPortPages(ClientPortChecks checks, INodeStatusSource
             pages.WriteChecksAsync(http, "readyz", DataCorruption, SerializableRead, LinearizableRead, NonLearner, Writable)));
         group.MapGet("/version", (RequestDelegate)(http => WriteAsync(http, Json, Versions())));
         group.MapGet("/metrics", CreateMetricsHandler(status, logs, events, meters));
-        group.MapGet("/debug/vars", (RequestDelegate)(http => WriteAsync(http, Json, NodeJson.Serialize(status.Current))));
+
+        // etcd's metrics URL is open to whoever reaches it, and has no status.
+        group.MapGet("/debug/vars", (RequestDelegate)(http => WriteAsync(http, Json, NodeJson.Serialize(status.Current))))
+            .WithMetadata(new ServedPorts(PortServices.Grpc | PortServices.Gateway));
         return group;
     }
 

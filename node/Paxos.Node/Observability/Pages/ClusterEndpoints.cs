@@ -1,10 +1,10 @@
 using System.Buffers;
-using System.Net;
 using System.Text;
 using Grpc.Core;
 using Microsoft.AspNetCore.Http.Features;
 using Paxos.Node.ClientApi;
 using Paxos.Node.ClientApi.Browsing;
+using Paxos.Node.ClientApi.Guarding;
 using Paxos.Node.ClientApi.Http;
 using Paxos.Node.ClientApi.Users;
 using Paxos.Node.Network.Tls;
@@ -21,11 +21,13 @@ namespace Paxos.Node.Observability.Pages;
 /// </summary>
 /// <param name="queries">Null unless this is a client node. Other nodes forward store queries to one.</param>
 internal sealed class ClusterEndpoints(
-    INodeStatusSource status, ActivityService activity, MemberCalls members, NodeOptions options, PageQueries? queries = null)
+    INodeStatusSource status,
+    ActivityService activity,
+    MemberCalls members,
+    SiteGuard sites,
+    NodeOptions options,
+    PageQueries? queries = null)
 {
-    /// <summary>Prevents CSRF: a browser sends this header cross-site only with CORS consent, which the node never gives.</summary>
-    public const string PageHeader = "Paxos-Page";
-
     /// <summary>The limit on concurrent queries. A response may take a few megabytes.</summary>
     private const int QueriesMax = 16;
 
@@ -51,10 +53,6 @@ internal sealed class ClusterEndpoints(
         }
     }
 
-    // Prevents DNS rebinding: another site can point its name at this node, but cannot take over an IP address.
-    private static bool IsLocalhostOrIp(HostString host) =>
-        host.Host.Equals("localhost", StringComparison.OrdinalIgnoreCase) || IPAddress.TryParse(host.Host, out _);
-
     // On a client port the browser has already asked for a user, which the page's script cannot read. The web password is no user.
     private static string ReadBrowsersLogin(HttpContext http) =>
         PageGuard.FindLogin(http) is [not WebPassword.User and var user, var password]
@@ -63,9 +61,10 @@ internal sealed class ClusterEndpoints(
 
     private static async Task<string> ReadQueryAsync(HttpContext http)
     {
-        if (!HttpMethods.IsPost(http.Request.Method) || !http.Request.Headers.ContainsKey(PageHeader))
+        if (!HttpMethods.IsPost(http.Request.Method) || !http.Request.Headers.ContainsKey(SiteGuard.PageHeader))
         {
-            throw new RpcException(new Status(StatusCode.InvalidArgument, $"This path requires a POST with the header {PageHeader}."));
+            throw new RpcException(
+                new Status(StatusCode.InvalidArgument, $"This path requires a POST with the header {SiteGuard.PageHeader}."));
         }
 
         http.Features.GetRequiredFeature<IHttpMaxRequestBodySizeFeature>().MaxRequestBodySize = QueryBytesMax;
@@ -137,15 +136,20 @@ internal sealed class ClusterEndpoints(
         json = name == PageQueries.LogIn && json == "{}" ? ReadBrowsersLogin(request.HttpContext) : json;
 
         // WithoutUsers allows the query to show keys while authentication is disabled.
-        var query = new PageQuestion { Name = name, Json = json, WithoutUsers = options.ShowsKeys && IsLocalhostOrIp(request.Host) };
-        if (queries is not null)
+        var query = new PageQuestion { Name = name, Json = json, WithoutUsers = options.ShowsKeys && sites.IsOwnHost(request.Host) };
+        var token = request.Headers[Credentials.TokenHeader] is [{ } given] ? given : null;
+        var owner = name == PageQueries.LogIn ? null : PageSessions.FindNode(token);
+        if (queries is not null && (owner is null || owner == options.Name))
         {
             return await queries.RespondAsync(query, context);
         }
 
-        Metadata headers = request.Headers[Credentials.TokenHeader] is [{ } token] ? [new(Credentials.TokenHeader, token)] : [];
-        var failure = new RpcException(new Status(StatusCode.Unavailable, "No client node is running. Start one with --role client."));
-        var clients = status.Last.Members.Where(member => member.Roles.Contains("client") && !MemberCalls.IsAway(member));
+        Metadata headers = token is null ? [] : [new(Credentials.TokenHeader, token)];
+        var failure = new RpcException(owner is null
+            ? new Status(StatusCode.Unavailable, "No client node is running. Start one with --role client.")
+            : PageQueries.SessionEnded);
+        var clients = status.Last.Members
+            .Where(member => member.Roles.Contains("client") && !MemberCalls.IsAway(member) && (owner is null || owner == member.Name));
         foreach (var client in clients.OrderBy(member => member.State != "Alive"))
         {
             try

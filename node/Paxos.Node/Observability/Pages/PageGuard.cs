@@ -1,13 +1,19 @@
 using System.Buffers.Text;
+using System.Net;
 using System.Text;
 using Microsoft.Net.Http.Headers;
+using Paxos.Node.Network.Peers;
 using Paxos.Node.Network.Tls;
+using Paxos.Node.Settings;
+using Paxos.Node.Telemetry;
 using Paxos.Node.Telemetry.Logging;
+using Paxos.Protocol;
 
 namespace Paxos.Node.Observability.Pages;
 
 /// <summary>Requires the web UI password or a client certificate. Every node can check both, even one that knows no users.</summary>
-internal sealed class PageGuard(NodeCertificates certificates, AuditLog audit)
+internal sealed class PageGuard(
+    NodeCertificates certificates, NodeOptions options, ClosedMark mark, INodeStatusSource status, AuditLog audit)
 {
     /// <summary>Replaces Authorization behind Kubernetes' API server, whose proxy removes that header.</summary>
     public const string ProxiedHeader = "Paxos-Authorization";
@@ -16,6 +22,19 @@ internal sealed class PageGuard(NodeCertificates certificates, AuditLog audit)
 
     /// <summary>Whether a probe's caller is unauthenticated, and so gets no details.</summary>
     public static bool IsAnonymous(HttpContext context) => context.Features.Get<Anonymous>() is not null;
+
+    /// <summary>Whether the caller is served only because the port is public, and so must see no key and no prefix.</summary>
+    public static bool IsPublic(HttpContext context) => context.Features.Get<Public>() is not null;
+
+    public static bool IsWebPort(HttpContext context) => context.Features.Get<NodeListener>()?.Services == PortServices.Web;
+
+    /// <summary>Serves anybody, as on the metrics port.</summary>
+    public static Task RespondPubliclyAsync(HttpContext context, RequestDelegate handler)
+    {
+        context.Features.Set(new Public());
+        context.Features.Set(new Anonymous());
+        return handler(context);
+    }
 
     /// <summary>Whether the caller has the web UI's password, which only administrators and their collectors have.</summary>
     public static bool HasShownPassword(HttpContext context) => context.Features.Get<Administrator>() is not null;
@@ -30,15 +49,20 @@ internal sealed class PageGuard(NodeCertificates certificates, AuditLog audit)
             ? Encoding.UTF8.GetString(Convert.FromBase64String(text)).Split(':', 2)
             : null;
 
-    /// <summary>Returns a route group whose pages require authentication if <paramref name="isOn"/> is true.</summary>
+    /// <summary>Whether a web port without a password must not serve the caller unless it is a user, as a client port would.</summary>
+    public bool NeedsUser(HttpContext context) => options.Tls is { GuardsPage: false, HasPublicPages: false } && IsStranger(context);
+
+    /// <summary>Returns a route group whose pages need the password or a certificate if <paramref name="isOn"/> is true.</summary>
     public IEndpointRouteBuilder Guard(IEndpointRouteBuilder endpoints, bool isOn)
     {
         var group = endpoints.MapGroup("");
         ((IEndpointConventionBuilder)group).Add(endpoint =>
         {
             var handler = endpoint.RequestDelegate!;
-            var isProbe = RouteRules.Of(endpoint) == RouteRule.Probe;
-            endpoint.RequestDelegate = isOn ? context => RespondAsync(context, handler, isProbe) : handler;
+            var rule = RouteRules.Of(endpoint);
+            endpoint.RequestDelegate = isOn
+                ? context => RespondAsync(context, handler, isProbe: rule == RouteRule.Probe)
+                : context => RespondWithoutPasswordAsync(context, handler, rule);
         });
         return group;
     }
@@ -53,8 +77,42 @@ internal sealed class PageGuard(NodeCertificates certificates, AuditLog audit)
             return handler(context);
         }
 
+        if (options.Tls.HasPublicPages && IsWebPort(context))
+        {
+            return RespondPubliclyAsync(context, handler);
+        }
+
         context.Features.Set(new Anonymous());
         return isProbe ? handler(context) : RefuseAsync(context);
+    }
+
+    // A cluster that is closed or has users shows its state and its log only to this machine.
+    private bool IsStranger(HttpContext context) => IsWebPort(context) && !options.IsInsecure && (mark.IsSet || status.Last.UsersEnabled)
+        && context.Connection.RemoteIpAddress is { } address && !IPAddress.IsLoopback(address);
+
+    private Task RespondWithoutPasswordAsync(HttpContext context, RequestDelegate handler, RouteRule rule)
+    {
+        if (!IsStranger(context))
+        {
+            return handler(context);
+        }
+
+        if (options.Tls.HasPublicPages || rule is RouteRule.Probe or RouteRule.Anybody)
+        {
+            return RespondPubliclyAsync(context, handler);
+        }
+
+        // There RouteGuard has asked for a user.
+        if (options.Roles.Contains(Role.Client))
+        {
+            return handler(context);
+        }
+
+        return WebEndpoints.WriteErrorAsync(
+            context,
+            StatusCodes.Status403Forbidden,
+            "This node knows no users, so it shows its pages only to its own machine. Open a client node's page, or set "
+                + "web-password-file or public-pages.");
     }
 
     private bool HasPassword(HttpContext context)
@@ -87,6 +145,8 @@ internal sealed class PageGuard(NodeCertificates certificates, AuditLog audit)
     }
 
     private sealed class Anonymous;
+
+    private sealed class Public;
 
     private sealed class Administrator;
 }

@@ -3,7 +3,6 @@ using Paxos.Node.ClientApi.Guarding;
 using Paxos.Node.ClientApi.Requests;
 using Paxos.Node.ClientApi.Users;
 using Paxos.Node.Network.Tls;
-using Paxos.Node.Settings;
 using Paxos.Node.Telemetry.Logging;
 using Paxos.Protocol.Messages;
 using Paxos.Protocol.Store;
@@ -12,11 +11,12 @@ namespace Paxos.Node.Observability.Pages;
 
 /// <summary>
 /// Authorizes a client node's pages by <see cref="RouteRules"/> while authentication is enabled. The web password and the operator's
-/// certificate count as root. A port that serves only pages refuses nobody here, because nodes of other roles serve the same pages and know
-/// no users; <see cref="PageGuard"/> guards that port.
+/// certificate count as root. On the port that serves only pages, <see cref="PageGuard"/> decides, because nodes of other roles serve the
+/// same pages and know no users.
 /// </summary>
 internal sealed class RouteGuard(
     NodeCertificates certificates,
+    PageGuard pages,
     KnownAccess access,
     StoreGateway store,
     CallGuard calls,
@@ -30,10 +30,15 @@ internal sealed class RouteGuard(
     private static readonly TimeSpan CheckPause = TimeSpan.FromMilliseconds(100);
 
     /// <summary>Leaves out what only root may read.</summary>
-    public static IEnumerable<LogLine> Filter(HttpContext http, IEnumerable<LogLine> lines) =>
-        http.Features.Get<Admission>() is { HasRight: false } caller
-            ? lines.Where(line => line.Category != AuditLog.Category || !caller.Access.IsEnabled).Select(LogRedaction.Redact)
-            : lines;
+    public static IEnumerable<LogLine> Filter(HttpContext http, IEnumerable<LogLine> lines)
+    {
+        var caller = http.Features.Get<Admission>();
+        var isPublic = PageGuard.IsPublic(http);
+        return caller?.HasRight ?? !isPublic
+            ? lines
+            : lines.Where(line => line.Category != AuditLog.Category || !(isPublic || caller!.Access.IsEnabled))
+                .Select(LogRedaction.Redact);
+    }
 
     /// <summary>To be called before each write to a stream.</summary>
     /// <exception cref="OperationCanceledException">The caller has lost its right, or has gone.</exception>
@@ -51,17 +56,20 @@ internal sealed class RouteGuard(
         var handler = endpoint.RequestDelegate!;
         if (rule is not (RouteRule.Probe or RouteRule.Anybody or RouteRule.ByStore))
         {
-            endpoint.RequestDelegate = http => IsWebPort(http) && rule != RouteRule.Audit
+            endpoint.RequestDelegate = http => IsLeftToPageGuard(http) && rule != RouteRule.Audit
                 ? handler(http)
                 : RespondAsync(http, handler, rule == RouteRule.User ? Right.AnyUser : Right.Root);
         }
     }
 
-    private static bool IsWebPort(HttpContext http) => http.Features.Get<NodeListener>()?.Services == PortServices.Web;
+    private bool IsLeftToPageGuard(HttpContext http) => PageGuard.IsWebPort(http) && !pages.NeedsUser(http);
+
+    private RpcException? FindClosure(HttpContext http) => store.FindModeRefusal(isAccessCheck: true)
+        ?? (store.Strangers == StrangerRule.Refused ? store.FindStrangerRefusal(Credentials.Of(http)) : null);
 
     private Task RefuseAsync(HttpContext http, Right right)
     {
-        if (store.FindModeRefusal(isAccessCheck: true) is { } closed)
+        if (FindClosure(http) is { } closed)
         {
             return WebEndpoints.WriteErrorAsync(http, StatusCodes.Status503ServiceUnavailable, closed.Status.Detail);
         }
@@ -95,7 +103,7 @@ internal sealed class RouteGuard(
             await RefreshAccessAsync(http);
         }
 
-        return (!access.IsEnabled && store.FindModeRefusal(isAccessCheck: true) is null) || IsWebPort(http);
+        return (!access.IsEnabled && FindClosure(http) is null && !pages.NeedsUser(http)) || IsLeftToPageGuard(http);
     }
 
     // A node learns that authentication is enabled only when the store refuses a request, so an idle node must send one.

@@ -29,7 +29,7 @@ internal static class RouteRules
     [
         (RouteRule.Probe, "/healthz /readyz /health /livez/{check?} /readyz/{check?} /version"),
         (RouteRule.Anybody, "/metrics /{**path}"),
-        (RouteRule.ByStore, "/api/login /api/keys /api/versions /api/leases /api/usage /api/top /api/quotas"),
+        (RouteRule.ByStore, "/api/login /api/logout /api/keys /api/versions /api/leases /api/usage /api/top /api/quotas"),
         (RouteRule.User, "/ /status.json /debug/vars /api/status /api/overview /nodes/{name} /nodes/{name}/status.json"),
         (RouteRule.Root, "/view-logs /api/log /nodes/{name}/logs/stream"),
         (RouteRule.Audit, "/logs /logs/stream"),

@@ -73,13 +73,28 @@ internal sealed class WebEndpoints
         return group;
     }
 
+    /// <summary>Maps the pages of the metrics port.</summary>
+    public static RouteGroupBuilder MapMetricsPort(
+        IEndpointRouteBuilder endpoints, INodeStatusSource status, LogRing logs, EventCounters events)
+    {
+        var pages = new WebEndpoints(status, logs, events, new NodeWebOptions(), endpoints.ServiceProvider);
+        var group = endpoints.MapGroup("");
+        foreach (var path in (string[])["/metrics", "/healthz", "/readyz"])
+        {
+            group.Map(path, context => RespondAsync(context, _ => PageGuard.RespondPubliclyAsync(context, pages.handlers[path])));
+        }
+
+        return group;
+    }
+
     public static RequestDelegate CreateMetricsHandler(INodeStatusSource status, LogRing logs, EventCounters events, NodeMeters meters) =>
         async context =>
         {
             var freshStatus = await status.ReadFreshAsync(context.RequestAborted);
 
             // With authentication enabled, key prefixes are shown only to callers with the web UI password.
-            var hidesPrefixes = freshStatus.Learner?.Quotas.IsAuthEnabled == true && !PageGuard.HasShownPassword(context);
+            var hidesPrefixes = PageGuard.IsPublic(context)
+                || (freshStatus.Learner?.Quotas.IsAuthEnabled == true && !PageGuard.HasShownPassword(context));
             var paxosMetrics = MetricsPage.Write(freshStatus, logs, events, hidesPrefixes, meters.LongestStep.Value);
             await WriteAsync(context, PrometheusText.ContentType, paxosMetrics + EtcdMetrics.Write(freshStatus, meters));
         };

@@ -5,7 +5,7 @@ using Paxos.Node.Telemetry;
 
 namespace Paxos.Node.Observability.Reporting;
 
-/// <summary>Adds the state of TLS and authentication to the node's status. Thread-safe.</summary>
+/// <summary>Adds the state of TLS to the node's status. Thread-safe.</summary>
 internal sealed class SecurityReporter(NodeOptions options, NodeCertificates certificates, OpenConnections connections, KnownAccess access)
     : IStatusContributor
 {
@@ -17,8 +17,6 @@ internal sealed class SecurityReporter(NodeOptions options, NodeCertificates cer
         string[] fileWarnings = [.. certificates.Files.Select(files => files.FindWarning()).OfType<string>()];
         return status with
         {
-            UsersEnabled = access.IsEnabled,
-            PageIsOpen = !options.Tls.GuardsPage,
             Warnings = access.IsEnabled && options.TakesPlaintext
                 ? [.. fileWarnings, PlaintextWarning, .. status.Warnings]
                 : [.. fileWarnings, .. status.Warnings],

@@ -132,6 +132,8 @@ internal sealed class StatusReporter : INodeStatusSource, ITickObserver
     /// <summary>The latest status. Unlike <see cref="Current"/>, reading it does not raise the refresh rate.</summary>
     public NodeStatus Last => ReadAt(timeProvider.GetTimestamp());
 
+    private string? Obstacle => formerCluster.Obstacle ?? (Find<Acceptor>()?.Role as Acceptor)?.Disk.FoundingObstacle;
+
     public async Task<NodeStatus> ReadFreshAsync(CancellationToken cancellationToken)
     {
         var own = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
@@ -248,7 +250,7 @@ internal sealed class StatusReporter : INodeStatusSource, ITickObserver
     {
         DiskFullIn = diskFullIn is { } timeLeft ? RoughTime.Of(timeLeft) : null,
         RestoreMode = ownLearner?.RestoreMode,
-        HasUsers = ownLearner is { Leader: "", Store.Access.State.IsEnabled: true },
+        HasUsers = ownLearner is { Store.Access.State.IsEnabled: true },
         HasRestoreSource = options.RestoreFrom is not null,
         CostlyCaller = client is null ? null : requests.Queue.CostlyCallers.Latest,
         Timings = timings,
@@ -262,7 +264,7 @@ internal sealed class StatusReporter : INodeStatusSource, ITickObserver
         var host = new HostFacts
         {
             Cause = FindProcessCause(),
-            Obstacle = formerCluster.Obstacle,
+            Obstacle = Obstacle,
             Refusal = client is null ? null : requests.Node.FindRefusal(),
             Writes = status.Writes,
             Mode = status.Mode,
@@ -339,7 +341,7 @@ internal sealed class StatusReporter : INodeStatusSource, ITickObserver
             return new(NodeCondition.NameConflict, $"another node named {options.Name} runs at {other}; stop or rename one of them");
         }
 
-        return formerCluster.Obstacle is { } obstacle ? new(NodeCondition.Forming, obstacle) : null;
+        return Obstacle is { } obstacle ? new(NodeCondition.Forming, obstacle) : null;
     }
 
     private HostedRole? Find<TRole>()

@@ -5,6 +5,9 @@ namespace Paxos.Node.Settings.Etcd;
 /// <summary>Every flag of etcd 3.4 to 3.7. The parser, the help text and the table in the documentation are made from it.</summary>
 internal static class EtcdFlagTable
 {
+    /// <summary>How long an unused token lasts in etcd.</summary>
+    public const int TokenSeconds = 300;
+
     /// <summary>Many flags began with this prefix and lost it in a later version.</summary>
     public const string Experimental = "experimental-";
 
@@ -87,7 +90,9 @@ internal static class EtcdFlagTable
         .. Honoured("For clients; members always speak TLS 1.3", Of(Text, "tls-min-version tls-max-version cipher-suites")),
         Honoured("auth-token", Text, "simple",
             "Either simple (each use extends a token) or jwt (only ttl is used; the cluster signs all tokens)"),
-        Honoured("auth-token-ttl", Number, "0", "Seconds after which an unused simple token expires; 0: a day"),
+        Honoured("auth-token-ttl", Number, $"{TokenSeconds}", "Seconds after which an unused simple token expires"),
+        Honoured("cors", Text, "", "The sites whose pages may call the client URLs from a browser, or *; none unless given"),
+        Honoured("host-whitelist", Text, "", "The only hosts that plain HTTP on the client URLs serves, or *"),
         Honoured("bcrypt-cost", Number, "10", "The cost of new password hashes, 4 to 31"),
         .. NoEffect("The JSON gateway needs no connection of its own", Of(Text, "client-cert-file client-key-file")),
     ];
@@ -132,7 +137,6 @@ internal static class EtcdFlagTable
         .. NoEffect("Clients may ping as often as they like", Of(Duration, "grpc-keepalive-min-time")),
         .. NoEffect("A connection accepts 10,000 calls at once", Of(Number, "max-concurrent-streams")),
         .. NoEffect("A port can be opened again at once, and is never shared", Of(Switch, "socket-reuse-address socket-reuse-port")),
-        .. NoEffect("No CORS headers are sent; add them in a proxy", Of(Text, "cors")),
         .. NoEffect(
             "There is one set of metrics and one logger, and neither profiles, traces nor timings of the store",
             Of(Text, "metrics logger log-package-levels"),
@@ -151,7 +155,6 @@ internal static class EtcdFlagTable
 
     private static EtcdFlag[] Unsupported() =>
     [
-        .. Refused("The header Host is not checked. Use https, on which etcd does not check it either", Of(Text, "host-whitelist", "*")),
         .. Refused(
             "There is no discovery by DNS or the v2 API. Use --discovery-token, or name the members in --initial-cluster",
             Of(Text, "discovery discovery-srv")),

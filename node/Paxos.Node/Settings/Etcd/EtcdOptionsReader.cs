@@ -54,7 +54,8 @@ internal sealed class EtcdOptionsReader
 
         var host = members.Self.Host;
         var clientUrls = advertised.Count > 0 ? advertised : [.. listeners.Clients.Select(url => url.ReachedAt(host))];
-        var webPort = options.Listeners.Where(listener => listener.Serves(PortServices.Web) && settings.Has(SettingTable.WebPort));
+        var ownPorts = options.Listeners.Where(listener =>
+            listener.Serves(PortServices.Metrics) || (listener.Serves(PortServices.Web) && settings.Has(SettingTable.WebPort)));
         var tls = new EtcdTls(flags, listeners, data).AddTo(options.Tls);
         var ports = listeners.All.Select(port => options.Tls.AllowsPlain(port.Kind) ? port with { TakesPlaintext = true } : port);
         return flags.Errors.Messages.Count > 0 ? null : options with
@@ -72,8 +73,9 @@ internal sealed class EtcdOptionsReader
             RootPasswordVariable = flags.Bitnami.Password is { } password ? new(BitnamiVariables.RootPassword, password) : null,
             Token = members.Token,
             MemberNames = members.Names,
-            Listeners = [.. ports, .. webPort],
+            Listeners = [.. ports, .. ownPorts],
             Tls = tls,
+            Sites = ReadSites(options.Sites),
             PeerAddress = members.Self.Address,
             ClientAddress = FirstAddress(clientUrls, host),
             WebAddress = FirstAddress(listeners.Http.Count > 0 ? listeners.Http : clientUrls, host),
@@ -104,6 +106,16 @@ internal sealed class EtcdOptionsReader
 
         var isOn = flags.IsOn("set-member-localaddr") || gates[true].Any(gate => gate.Split('=')[^1].Trim() is ['t' or 'T' or '1', ..]);
         return isOn && IPAddress.TryParse(host, out var address) && !IPAddress.IsLoopback(address) ? address : null;
+    }
+
+    // etcd takes any text in both lists, so they do not pass through the rules of the node's own settings.
+    private SiteOptions ReadSites(SiteOptions own)
+    {
+        IReadOnlyList<string> hosts = [.. flags.Items("host-whitelist")];
+        return new(flags.Items("cors") is [_, ..] origins ? origins : own.Origins, hosts.Count > 0 ? hosts : own.Hosts)
+        {
+            RefusesOtherHosts = hosts.Count > 0 && !hosts.Contains(SiteOptions.Any),
+        };
     }
 
     private void RejectFlagOnlySettings()
@@ -209,9 +221,13 @@ internal sealed class EtcdOptionsReader
     {
         const string Token = "auth-token";
         var tokenTtl = SecuritySettings.AuthTokenTtl;
-        if (flags.Number(tokenTtl.Name) != 0)
+        if (flags.Has(tokenTtl.Name) && flags.Number(tokenTtl.Name) != 0)
         {
             SetClamped(tokenTtl.Name, tokenTtl);
+        }
+        else
+        {
+            Set(tokenTtl.Name, tokenTtl, $"{EtcdFlagTable.TokenSeconds}");
         }
 
         var words = flags.Items(Token);

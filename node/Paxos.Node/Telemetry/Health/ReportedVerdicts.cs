@@ -13,6 +13,7 @@ internal static class ReportedVerdicts
         Replication = status is { Mode: { } mode, Replica: { } replica } && (replica.ReadOnly || !replica.Healthy)
             ? (mode, replica.State)
             : null,
+        AdmitsAnybody = status.AdmitsAnybody,
         HasAskedPartner = status.HasAskedPartner,
         IsArchiveUnhealthy = status.Archive is { NeedsAttention: true },
         HasUnrestoredBackups = status.Archive is { OtherClusters: not "" },

@@ -21,6 +21,7 @@ internal static class TestDialler
         var certificates = new NodeCertificates(options!, time);
         certificates.Load();
         var connections = new OpenConnections(new AuditLog(NullLoggerFactory.Instance, time), time);
-        return new PeerDialler(certificates, connections) { Resolver = resolver };
+        var self = new NodeIdentity("p1", "127.0.0.1:2");
+        return new PeerDialler(certificates, connections, self, new ClusterIdFilter()) { Resolver = resolver };
     }
 }

@@ -195,6 +195,14 @@ public sealed class EtcdOptionsReaderTests : IDisposable
         Assert.Equal(["a=a:2380", other], Members(Read($"--name=a --data-dir={folder} {flags}")));
     }
 
+    [Theory]
+    [InlineData("", 300)]
+    [InlineData("--auth-token-ttl=0", 300)]
+    [InlineData("--auth-token-ttl=20", 20)]
+    [InlineData("PAXOS_AUTH_TOKEN_TTL=86400", 86_400)]
+    public void A_token_lasts_as_long_as_in_etcd(string start, int seconds) =>
+        Assert.Equal(TimeSpan.FromSeconds(seconds), Read(start).AuthTokenTimeToLive);
+
     [Fact]
     public void Only_a_member_that_forms_a_cluster_requires_its_token()
     {

@@ -71,8 +71,18 @@ internal sealed class AuthService(
         return new() { Header = await ChangeAsync(operation, "enable authentication", context) };
     }
 
-    public override async Task<AuthDisableResponse> AuthDisable(AuthDisableRequest request, ServerCallContext context) =>
-        new() { Header = await ChangeAsync(new DisableAuthOperation(), "disable authentication", context) };
+    public override async Task<AuthDisableResponse> AuthDisable(AuthDisableRequest request, ServerCallContext context)
+    {
+        if (mode.Strangers == StrangerRule.Refused && store.KnowsUsers)
+        {
+            throw new RpcException(new Status(
+                StatusCode.FailedPrecondition,
+                "The cluster is closed, and without users it would refuse its applications. To admit anybody, start its nodes with "
+                    + "insecure first."));
+        }
+
+        return new() { Header = await ChangeAsync(new DisableAuthOperation(), "disable authentication", context) };
+    }
 
     public override async Task<AuthUserAddResponse> UserAdd(AuthUserAddRequest request, ServerCallContext context)
     {

@@ -163,6 +163,7 @@ byId('login').addEventListener('submit', (event) => {
 
 byId('logout').addEventListener('click', () => {
   mayUseBrowsersLogin = false;
+  ask('logout', {}).catch(showFailure);
   forgetUser();
   followAddress();
 });
