@@ -65,6 +65,17 @@ internal sealed class FenceKeeper(FeederContext context) : StageWorker(context, 
             yield return call;
         }
 
+        // A fenced etcd 3.4 or 3.5 lets anybody change its users. The next poll would copy such a change, so it is looked for first.
+        if (Tenure.Report.Kind == SourceKind.Etcd && State.Fault is null)
+        {
+            var check = new ReadUsersVersion();
+            yield return check;
+            if (check.Result.Version != State.Users.Version)
+            {
+                yield return Write(new StopReplication(ReplicaFault.UsersChangedUnderFence));
+            }
+        }
+
         ClearProblem();
         Tenure.Report = Tenure.Report with { FenceObstacle = "" };
         yield return MoveTo(ReplicaStage.Streaming);

@@ -189,7 +189,7 @@ internal sealed class FenceSteps(FeederContext context, FeederWorker worker, Met
         worker.ClearProblem();
         if (IsEtcd && check.Result.Version != State.Users.Version)
         {
-            yield return worker.MoveTo(ReplicaStage.Unfencing, "etcd's users or roles have changed: check them, and switch again");
+            yield return worker.MoveTo(ReplicaStage.Unfencing, "etcd's users or roles have changed");
         }
     }
 

@@ -116,6 +116,8 @@ public sealed record ReplicaHealth(ReplicaCondition Condition, string Sentence)
         {
             ReplicaCondition.SourceCompacted => $"the source has compacted its history before revision {fault.Revision}",
             ReplicaCondition.SourceRestored => $"the source has lost or rewritten revision {fault.Revision}, as after a restore",
+            _ when fault == ReplicaFault.UsersChangedUnderFence =>
+                "etcd's users or roles have changed during a fence, when etcd 3.4 and 3.5 let anybody change them, so review them first",
             _ => $"the replica and its source differ at revision {fault.Revision}; 'paxosctl replica compare' shows where",
         };
         return new(

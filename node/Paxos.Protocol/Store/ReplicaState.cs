@@ -159,6 +159,9 @@ public readonly record struct CopiedUsers(ulong Version, long At);
 /// <summary>A finding that stops the replication, and the revision at which it was made.</summary>
 public sealed record ReplicaFault(ReplicaCondition Condition, long Revision)
 {
+    /// <summary>A difference that belongs to no revision: somebody has changed the users of a fenced etcd.</summary>
+    internal static ReplicaFault UsersChangedUnderFence { get; } = new(ReplicaCondition.Diverged, Revision: 0);
+
     /// <summary>The source's revision when an administrator asked for a resynchronization; 0 if none has.</summary>
     internal long ApprovedRevision { get; init; }
 

@@ -99,6 +99,24 @@ public sealed class EtcdSourceTests
         await replica.AssertRefusesAsync("replica status", "give --user");
     }
 
+    [Fact]
+    public async Task A_user_that_is_added_to_a_fenced_etcd_stops_the_replica_and_is_not_copied()
+    {
+        await using var etcd = new EtcdSite();
+        await using var replica = new PaxosSite();
+        await etcd.StartAsync();
+        await replica.ReplicateAsync(etcd);
+        await replica.RunAsync("replica fence --yes");
+
+        await etcd.RunAsync("user add intruder:secret");
+
+        await etcd.UntilSucceedsAsync("put a 1");
+        await Wait.UntilAsync(
+            "the replica stops",
+            async () => (await replica.TryAsync("replica status")).Output.Contains("changed during a fence", StringComparison.Ordinal));
+        await replica.AssertRefusesAsync("user get intruder", "user name not found");
+    }
+
     // This is why etcd must be stopped before the promotion.
     [LongFact]
     public async Task The_alarm_stops_writes_and_expiry_but_not_reads_watches_renewals_or_changes_of_users()

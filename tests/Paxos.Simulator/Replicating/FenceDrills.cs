@@ -162,6 +162,7 @@ internal sealed class FenceDrills(ReplicaWorld world, ReplicaClients clients, Re
     private void ChangeUsers()
     {
         admin.FenceAndWait(replica);
+        var revision = replica.Store.Access.State.Revision;
         source.Run(new AddRoleOperation("late"));
         if (world.Random.Chance(0.5))
         {
@@ -171,6 +172,9 @@ internal sealed class FenceDrills(ReplicaWorld world, ReplicaClients clients, Re
         }
 
         world.RunUntil("the end of a fence whose users have changed", 10, () => source.AcceptsWrites);
+        world.RunUntil("the stop of the replica", 10, () => replica.Nodes[0].Health.Condition == ReplicaCondition.Diverged);
+        ReplicaWorld.Expect(
+            replica.Store.Access.State.Revision == revision, "access", () => "a change of a fenced etcd's users has reached the replica.");
     }
 
     // The judge compares the times at the promotion.
