@@ -36,15 +36,20 @@ time_zone() {
   fi
 }
 
-# The container sees the sources, the working folder and the saved connections. All else is read-only, so that no file goes with it
-# unnoticed. Arguments: the root of the sources, and those of paxosctl.
+# The container sees the sources, the working folder, the saved connections and the TLS folders of stacks. All else is read-only, so that no
+# file goes with it unnoticed. Arguments: the root of the sources, and those of paxosctl.
 paxosctl_in_docker() {
   local root=$1 socket=/var/run/docker.sock group=0 scratch=/run/paxosctl saved=${XDG_CONFIG_HOME:-${HOME:-}/.config}/paxos word
   local options=(--rm --interactive --network host --user "$(id -u):$(id -g)" --read-only --volume "$1:$1")
   options+=(--tmpfs "$scratch:mode=1777" --env "HOME=$scratch" --env "TMPDIR=$scratch" --env "TZ=$(time_zone)")
   shift
   [[ $PWD == / || $PWD == "$root" ]] || options+=(--volume "$PWD:$PWD")
+  # The commands for Swarm list the stacks' folders there, and the others read that list.
+  [[ " $* " != *' swarm '* ]] || (umask 077 && mkdir -p "$saved") 2> /dev/null || true
   [[ ! -d $saved ]] || options+=(--volume "$saved:$saved")
+  while read -r _ word; do
+    [[ ! -d $word || $word == "$PWD" || $word == *:* ]] || options+=(--volume "$word:$word")
+  done < <(cat "$saved/.stacks" 2> /dev/null)
   options+=(--env "XDG_CONFIG_HOME=${saved%/*}")
   [[ ! -d /usr/share/zoneinfo || $(uname -s) != Linux ]] || options+=(--volume /usr/share/zoneinfo:/usr/share/zoneinfo:ro)
   [[ ! -t 0 || ! -t 1 ]] || options+=(--tty)

@@ -18,14 +18,14 @@ namespace Paxos.Cli.Connections;
 /// </summary>
 internal sealed class EndpointChannel : IDisposable
 {
+    /// <summary>The wait before the next address is tried in parallel. It allows for the few round trips of a connection setup.</summary>
+    public static readonly TimeSpan ConnectionAttemptDelay = TimeSpan.FromMilliseconds(250);
+
     // A name may have many addresses, and trying all of them would take too long.
     private const int AddressesMax = 16;
 
     // While users or roles are being modified, etcd may reject a token that it has just issued.
     private const int LoginAttemptsMax = 3;
-
-    // The wait before the next address is tried in parallel. It allows for the few round trips of a connection setup.
-    private static readonly TimeSpan ConnectionAttemptDelay = TimeSpan.FromMilliseconds(250);
 
     // What a later connection may take beyond four times the first one's time, where another endpoint could take the call.
     private static readonly TimeSpan ReconnectAllowance = TimeSpan.FromSeconds(1.5);
@@ -120,6 +120,12 @@ internal sealed class EndpointChannel : IDisposable
     /// <summary>Completes when the endpoint has responded on a connection, or after the time that a working endpoint needs.</summary>
     public Task WaitForHandshakeAsync(CancellationToken cancellationToken) =>
         Task.WhenAny(handshake.Task, Task.Delay(ConnectionAttemptDelay, cancellationToken));
+
+    /// <summary>Makes the handshakes on a connection that carries no call.</summary>
+    /// <exception cref="IOException">A handshake failed.</exception>
+    /// <exception cref="SocketException">Nothing listens.</exception>
+    /// <exception cref="OperationCanceledException">The endpoint did not respond in time.</exception>
+    public async Task ProbeAsync(CancellationToken cancellationToken) => await (await ConnectAsync(cancellationToken)).DisposeAsync();
 
     /// <summary>Makes a call, and repeats it after a new login if the token is rejected: such a call was not executed.</summary>
     public Task<TResult> RunAsync<TResult>(Func<EndpointChannel, CallOptions, Task<TResult>> run, CallOptions options) =>
@@ -245,7 +251,7 @@ internal sealed class EndpointChannel : IDisposable
         {
             return tls is not null ? await OpenTlsAsync(connection, tls, cancellationToken)
                 : await Http2HandshakeStream.OpenAsync(connection, cancellationToken)
-                    ?? throw new IOException("it closed the connection at once; perhaps it wants TLS: https://, or --cacert");
+                    ?? throw new IOException("it closed the connection at once; perhaps it wants TLS: --tls-folder, --cacert or https://");
         }
         catch
         {

@@ -78,7 +78,7 @@ internal sealed class AuthorityFiles(string folder, string name)
     {
         // A common name has at most 64 characters (RFC 5280, appendix A).
         var created = CertificateAuthority.Create(
-            $"{cluster[..Math.Min(cluster.Length, 50)]} {name} CA", Validity.From(now, CertificateAuthority.DefaultLifetime));
+            $"{cluster[..Math.Min(cluster.Length, 50)]} {name} CA", Validity.From(now, TlsFolder.DefaultLifetime));
         var trustedPem = File.Exists(TrustFile) ? string.Concat(Trusted.Select(facts => facts.Pem)) : "";
         SecretFile.WriteAll((TrustFile, trustedPem + created.Certificate), (path, created.Certificate + created.Pair.Key));
     }

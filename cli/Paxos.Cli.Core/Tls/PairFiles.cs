@@ -19,6 +19,10 @@ internal sealed record PairFiles(string Stem, AuthorityFiles Authority)
     /// <exception cref="CommandFailure">The certificate is missing or damaged.</exception>
     public CertificateFacts Facts => TlsMaterial.ReadCertificates(ReadCertificate())[0];
 
+    /// <summary>Whether it is valid as long as its CA, so that only a new CA can give it more time.</summary>
+    public bool EndsWithAuthority => Facts is var facts
+        && Authority.Trusted.Any(issuer => issuer.Subject == facts.Issuer && issuer.Validity.NotAfter <= facts.Validity.NotAfter);
+
     public static string? CheckValidity(CertificateFacts facts, DateTimeOffset now)
     {
         if (now > facts.Validity.NotAfter)

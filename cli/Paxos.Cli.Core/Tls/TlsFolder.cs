@@ -27,7 +27,8 @@ internal sealed class TlsFolder
     /// <summary>The default of the nodes' setting cluster-name.</summary>
     public const string DefaultCluster = "paxos";
 
-    public static readonly TimeSpan DefaultLifetime = TimeSpan.FromDays(365);
+    /// <summary>That of a CA, and so of its certificates. It is long because nothing renews the files of a folder.</summary>
+    public static readonly TimeSpan DefaultLifetime = TimeSpan.FromDays(10 * 365);
 
     private static readonly string[] Loopback = ["localhost", "127.0.0.1", "::1"];
 
@@ -83,12 +84,16 @@ internal sealed class TlsFolder
 
     public PairFiles User(string name) => new(Path.Combine(Root, "users", name), ClientsAuthority);
 
-    /// <summary>
-    /// When renewal is due: after two thirds of a certificate's lifetime, when nodes start to warn, or four fifths of a CA's.
-    /// </summary>
-    public static DateTimeOffset RenewalTime(CertificateFacts facts) => facts.Validity.At(facts.IsAuthority ? 4 / 5.0 : 2 / 3.0);
+    /// <summary>When a certificate or a CA is due: after two thirds of its lifetime, when nodes start to warn.</summary>
+    public static DateTimeOffset RenewalTime(CertificateFacts facts) => facts.Validity.At(2 / 3.0);
 
-    public bool IsDue(CertificateFacts facts) => time.GetUtcNow() >= RenewalTime(facts);
+    /// <summary>Whether a certificate is due, and a renewal would give it more time.</summary>
+    public bool NeedsRenewal(PairFiles pair) => IsDue(pair.Facts) && !pair.EndsWithAuthority;
+
+    /// <summary>A warning for each CA that is due, with the command that begins or continues its replacement.</summary>
+    public IEnumerable<string> DescribeDueAuthorities() => Authorities.Where(authority => IsDue(authority.Trusted[^1])).Select(authority =>
+        $"warning: the {authority.Name} CA expires at {authority.Trusted[^1].Validity.NotAfter:u}, and its certificates with it. "
+        + $"Replace it: {authority.CommandFor(authority.NextRotationStep)}");
 
     /// <summary>The options of paxos-node that use this folder, in groups that belong together.</summary>
     public string[][] NodeOptions(string name) =>
@@ -199,6 +204,8 @@ internal sealed class TlsFolder
             ServerName = serverName,
             ServerUri = serverUri,
         };
+
+    private bool IsDue(CertificateFacts facts) => time.GetUtcNow() >= RenewalTime(facts);
 
     private void CheckCluster(TlsRequest request)
     {

@@ -2,10 +2,11 @@ using System.CommandLine;
 using Paxos.Cli.Failures;
 using Paxos.Cli.Security;
 using Paxos.Cli.Streams;
+using Paxos.Cli.Tls;
 
 namespace Paxos.Cli.CommandLine;
 
-/// <summary>etcdctl's options for TLS and users, for one cluster.</summary>
+/// <summary>etcdctl's options for TLS and users, and the folder that stands for three of them, for one cluster.</summary>
 internal sealed class SecurityOptions
 {
     private readonly string prefix;
@@ -28,10 +29,17 @@ internal sealed class SecurityOptions
             HelpName = "TOKEN",
         };
         skipVerification = new($"{prefix}insecure-skip-tls-verify") { Description = $"Uses TLS without verifying {server}." };
+        Folder = new($"{prefix}tls-folder")
+        {
+            Description = $"Calls {server} as root, with the files that 'tls create' or 'swarm deploy' wrote there.",
+            HelpName = "FOLDER",
+        };
         plaintext = new($"{prefix}insecure-transport") { Hidden = true, DefaultValueFactory = _ => true };
     }
 
-    public IReadOnlyList<Option> All => [authority, certificate, key, user, password, token, skipVerification, plaintext];
+    public Option<string?> Folder { get; }
+
+    public IReadOnlyList<Option> All => [Folder, authority, certificate, key, user, password, token, skipVerification, plaintext];
 
     /// <summary>
     /// The private key has a second option name, because for <c>write</c>, <c>read</c> and <c>cas</c> --key is a store key.
@@ -50,6 +58,10 @@ internal sealed class SecurityOptions
         return options;
     }
 
+    /// <summary>Whether the options say which server to trust.</summary>
+    public bool NameTrust(OptionValues values) =>
+        (values.Text(Folder) ?? values.Text(authority)) is not null || values.IsSet(skipVerification) || !values.IsSet(plaintext);
+
     /// <summary>Reads the files, and asks for a password that is missing.</summary>
     /// <exception cref="CommandFailure">Usage: an option requires another that is missing, or a file is invalid.</exception>
     public async Task<ClientSettings> ReadAsync(
@@ -58,6 +70,7 @@ internal sealed class SecurityOptions
         Require(values, certificate, key);
         Require(values, key, certificate);
         Require(values, password, user);
+        defaults = values.Text(Folder) is { } root ? OpenFolder(values.SourceOf(Folder), root, environment.Time) : defaults;
 
         // An explicit identity is never mixed with parts of the default one.
         var identity = (values.Text(certificate) ?? values.Text(user) ?? values.Text(token)) is null ? defaults : null;
@@ -83,6 +96,11 @@ internal sealed class SecurityOptions
         SecretFile? Read(Option<string?> option, string? fallback) =>
             (values.Text(option) ?? fallback) is { } path ? SecretFile.Read(values.SourceOf(option), path) : null;
     }
+
+    private static ConnectionFiles OpenFolder(string source, string root, TimeProvider time) =>
+        new TlsFolder(root, time) is var folder && File.Exists(folder.ClientsAuthority.TrustFile) ? folder.FilesOfRoot
+        : throw CommandFailure.Usage($"{source} must name a readable folder of 'paxosctl tls create' or 'swarm deploy', such as "
+            + $"orders.tls. '{root}' has no {Path.GetFileName(folder.ClientsAuthority.TrustFile)}.");
 
     private static void Require(OptionValues values, Option<string?> given, Option<string?> needed)
     {

@@ -63,6 +63,9 @@ internal sealed class CommandBinder(CommandEnvironment environment, GlobalOption
     public async Task<Credentials?> ReadCredentialsAsync(ParseResult parsed, CancellationToken cancellationToken) =>
         (await globals.Security.ReadAsync(new(parsed), defaults: null, environment, cancellationToken)).Credentials;
 
+    /// <summary>The global <c>--tls-folder</c>, which a line has if it gives that option before a command that has its own.</summary>
+    public string? ReadTlsFolder(ParseResult parsed) => parsed.GetValue(globals.Security.Folder);
+
     // The ETCDCTL_ environment variables for the format and the timeout apply only when invoked as etcdctl, where scripts expect them.
     private OptionValues ValuesOf(ParseResult parsed) =>
         new(parsed, ProgramInvocation.FromPath(environment.ProgramPath).IsEtcdctl ? environment.ReadVariable : null);

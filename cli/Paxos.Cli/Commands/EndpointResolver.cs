@@ -3,6 +3,7 @@ using Paxos.Cli.CommandLine;
 using Paxos.Cli.Failures;
 using Paxos.Cli.Security;
 using Paxos.Cli.Streams;
+using Paxos.Cli.Tls;
 
 namespace Paxos.Cli.Commands;
 
@@ -26,7 +27,7 @@ internal delegate Task<IReadOnlyList<Endpoint>> StackResolver(
 /// <remarks>
 /// Endpoints from the command line or the environment come first. Next is the connection saved by <c>kubectl paxos connect</c>, unless a
 /// local cluster (<c>paxosctl local up</c>) is running. Last are a local cluster's ports on localhost, or etcd's port for
-/// <c>etcdctl</c> while no local cluster runs.
+/// <c>etcdctl</c> while no local cluster runs. A local cluster, and a Swarm stack that was deployed from here, need no options for TLS.
 /// </remarks>
 internal sealed class EndpointResolver(
     CommandEnvironment environment, GlobalOptions globals, ILocalDiscovery local, StackResolver resolveStack)
@@ -58,7 +59,8 @@ internal sealed class EndpointResolver(
         // If ETCDCTL_ENDPOINTS names another store, the other ETCDCTL_ variables, including the password, belong to that store.
         var isOtherStore = EtcdctlEndpoints is { } list && !endpoints.Any(endpoint => ListContains(list, endpoint));
         var values = new OptionValues(parsed, isOtherStore ? null : environment.ReadVariable);
-        var settings = await ReadSettingsAsync(values, saved?.Files ?? local.FindFiles(endpoints));
+        var files = saved?.Files ?? local.FindFiles(endpoints) ?? await FindStackFilesAsync(values, endpoints, cancellationToken);
+        var settings = await ReadSettingsAsync(values, files);
         endpoints = [.. endpoints.Select(endpoint => endpoint with { Settings = settings })];
         if (values.IsSet(globals.Transport.Debug))
         {
@@ -138,6 +140,18 @@ internal sealed class EndpointResolver(
         $"No node responds at {saved.Endpoints}, the saved connection '{saved.Name}'. "
         + (saved.ForwardCommand is { } forward ? $"It needs '{forward}' to run. " : "")
         + $"'kubectl paxos disconnect {saved.Name}' deletes the saved connection.";
+
+    private async Task<ConnectionFiles?> FindStackFilesAsync(
+        OptionValues values, IReadOnlyList<Endpoint> endpoints, CancellationToken cancellationToken)
+    {
+        var folders = new KnownStacks(environment.ReadVariable).ListFolders(endpoints);
+
+        // A local cluster has the default ports for itself, so there is nobody to ask.
+        return folders.Count == 0 || globals.Security.NameTrust(values)
+            || (endpoints.All(endpoint => Endpoint.Defaults.Any(endpoint.HasAddressOf)) && local.IsRunning)
+            ? null
+            : await KnownStacks.FindFilesAsync(folders, endpoints, cancellationToken);
+    }
 
     private string? FindStack(ParseResult parsed) =>
         (parsed.GetValue(globals.Endpoints) ?? environment.ReadVariable(GlobalOptions.EndpointsVariable)) is { } text

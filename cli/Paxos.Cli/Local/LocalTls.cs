@@ -18,7 +18,7 @@ internal static class LocalTls
 
         var folder = new TlsFolder(directory.TlsRoot, TimeProvider.System);
         folder.Ensure(new(TlsFolder.DefaultCluster, [.. layout.Select(node => (node.Name, node.Roles.Split(',')))], [], []));
-        folder.Renew([.. folder.Pairs.Where(pair => folder.IsDue(pair.Facts))], TlsFolder.DefaultLifetime);
+        folder.Renew([.. folder.Pairs.Where(folder.NeedsRenewal)], TlsFolder.DefaultLifetime);
         File.WriteAllText(directory.TlsMarker, "");
     }
 

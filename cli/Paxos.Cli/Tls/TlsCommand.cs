@@ -14,7 +14,11 @@ internal sealed class TlsCommand(IReadOnlyList<string> defaultNodes)
     private readonly Argument<string> path = new("FOLDER") { Description = "The folder of the CAs and certificates." };
 
     private readonly Option<long> days = TypedOptions.Number(
-        "--days", "Days for which new certificates are valid; never beyond their CA's expiry.", 1, 1825, TlsFolder.DefaultLifetime.Days);
+        "--days",
+        "Days for which new certificates are valid; never beyond their CA's expiry.",
+        1,
+        TlsFolder.DefaultLifetime.Days,
+        TlsFolder.DefaultLifetime.Days);
 
     private enum AuthorityName
     {
@@ -67,6 +71,7 @@ internal sealed class TlsCommand(IReadOnlyList<string> defaultNodes)
             context.Printer.PrintMessage(TlsOutput.DescribeReplacement(authority));
         }
 
+        folder?.DescribeDueAuthorities().ToList().ForEach(context.WriteWarning);
         if (certificates.Find(one => one.Problem is not null) is { } unusable)
         {
             throw CommandFailure.Rejected($"'{unusable.File}' is {unusable.Problem}. See 'paxosctl help tls renew'.");
@@ -119,7 +124,7 @@ internal sealed class TlsCommand(IReadOnlyList<string> defaultNodes)
             var summary = issued.Count == 0
                 ? "The folder is up to date; no certificate was issued."
                 : "All other certificates stay as they are.";
-            context.Printer.PrintMessage(isNew ? TlsOutput.DescribeUse(folder) : summary);
+            context.Printer.PrintMessage(isNew ? TlsOutput.DescribeUse(folder, request.Hosts) : summary);
         });
     }
 
@@ -127,7 +132,7 @@ internal sealed class TlsCommand(IReadOnlyList<string> defaultNodes)
     {
         var nodes = ListOption("--node", "NAME,…", "Renews only the certificates of these nodes.");
         var users = ListOption("--user", "NAME,…", "Renews only the certificates of these users.");
-        var due = new Option<bool>("--due") { Description = "Renews only certificates in the last third of their validity." };
+        var due = new Option<bool>("--due") { Description = "Renews only certificates in their last third that their CA outlasts." };
         var ca = TypedOptions.OptionalChoice<AuthorityName>(
             "--ca", [], "nodes|clients", "The CA to replace. Run the command three times: with --step trust, then issue, then drop.");
         var step = TypedOptions.OptionalChoice<ReplacementStep>(
@@ -168,15 +173,11 @@ internal sealed class TlsCommand(IReadOnlyList<string> defaultNodes)
             throw CommandFailure.Usage($"'{unknown.CertificateFile}' is not a certificate in the folder. 'paxosctl tls create' adds one.");
         }
 
-        PairFiles[] pairs = [.. (selected.Length > 0 ? selected : folder.Pairs).Where(pair => !onlyDue || folder.IsDue(pair.Facts))];
+        PairFiles[] pairs = [.. (selected.Length > 0 ? selected : folder.Pairs).Where(pair => !onlyDue || folder.NeedsRenewal(pair))];
         folder.Renew(pairs, lifetime);
         Print(context, [], pairs);
-        context.Printer.PrintMessage(pairs.Length == 0 ? "No certificate is due."
+        context.Printer.PrintMessage(pairs.Length == 0 ? "No certificate needs a renewal."
             : "Copy each certificate with its key to where it is used; nodes reload them within 10 s. The old ones stay valid.");
-        foreach (var authority in folder.Authorities.Where(authority => folder.IsDue(authority.Trusted[^1])))
-        {
-            context.WriteWarning($"warning: the {authority.Name} CA expires at {authority.Trusted[^1].Validity.NotAfter:u}, and its "
-                + $"certificates with it. Replace it: {authority.CommandFor(authority.NextRotationStep)}");
-        }
+        folder.DescribeDueAuthorities().ToList().ForEach(context.WriteWarning);
     }
 }

@@ -1,4 +1,5 @@
 using System.Text.Json.Nodes;
+using Paxos.Cli.CommandLine;
 using Paxos.Cli.Output;
 using Paxos.Operator.Api;
 using Paxos.Operator.Api.Certificates;
@@ -43,15 +44,17 @@ internal static class TlsOutput
         };
     }
 
-    public static string DescribeUse(TlsFolder folder)
+    public static string DescribeUse(TlsFolder folder, IReadOnlyList<string> hosts)
     {
+        var host = hosts.FirstOrDefault(host => !host.StartsWith('*'));
+        var endpoints = host is null ? "" : $" --endpoints {ShellWord.Quote($"{Endpoint.Defaults[0] with { Host = host }}")}";
         var name = folder.NodeNames.Count > 0 ? folder.NodeNames[0] : "NAME";
         var options = folder.NodeOptions(name).Select(option => $"\n  {string.Join(' ', option.Select(ShellWord.Quote))}");
         return $"""
 
             Start {name} with these options, and each other node with its own peer pair:{string.Join(" \\", options)}
             Connect as root:
-              paxosctl{folder.FilesOfRoot.ToOptions()} status
+              paxosctl{endpoints} --tls-folder {ShellWord.Quote(folder.Root)} status
             Copy to a machine only the files that its options name. {Path.Combine(folder.Root, "private")} can sign anything: keep it safe.
             """;
     }

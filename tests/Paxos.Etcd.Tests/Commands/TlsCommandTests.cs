@@ -1,4 +1,5 @@
 using System.Runtime.Versioning;
+using Microsoft.Extensions.Time.Testing;
 using Paxos.Cli.Tls;
 using Paxos.Etcd.Tests.Transcripts;
 
@@ -26,13 +27,43 @@ public sealed class TlsCommandTests : IDisposable
         await RunAsync("renew --node edge");
         Assert.Single(before.Except(Serials()));
 
-        await RunAsync("renew --days 1825");
+        await RunAsync("renew --days 3650");
         Assert.Empty(before.Intersect(Serials()));
         Assert.Equal(["paxos://orders/acceptor/acceptor1"], Folder.Node("acceptor1").Facts.Profile.Uris);
         Assert.Equal(["paxos://orders/client/edge", "paxos://orders/learner/edge"], Folder.Node("edge").Facts.Profile.Uris);
         Assert.Equal(["localhost", "127.0.0.1", "::1", "db.example.com", "10.0.0.1"], Folder.Server.Facts.Profile.Hosts);
         Assert.Equal(Folder.ClientsAuthority.Trusted[0].Validity.NotAfter, Folder.Server.Facts.Validity.NotAfter);
         Assert.Equal(UnixFileMode.UserRead | UnixFileMode.UserWrite, File.GetUnixFileMode(Folder.Server.KeyFile));
+    }
+
+    [Fact]
+    public async Task New_CAs_last_ten_years_and_their_certificates_as_long()
+    {
+        await RunAsync("create --node one --user alice");
+
+        Assert.All(Folder.Pairs, pair =>
+        {
+            Assert.Equal(pair.Authority.Trusted[0].Validity.NotAfter, pair.Facts.Validity.NotAfter);
+            Assert.Equal(3650, (pair.Facts.Validity.NotAfter - pair.Facts.Validity.NotBefore).Days);
+        });
+    }
+
+    // Nodes warn from the same day on.
+    [Theory]
+    [InlineData(6, 3650, false, false)]
+    [InlineData(7, 3650, false, true)]
+    [InlineData(1, 400, true, false)]
+    [InlineData(7, 3000, true, true)]
+    public async Task What_is_due_is_renewed_if_that_gives_it_time_and_else_its_CA_is_named(int age, int days, bool renews, bool warns)
+    {
+        var past = new FakeTimeProvider(DateTimeOffset.UtcNow.AddYears(-age));
+        new TlsFolder(Folder.Root, past).Ensure(new("paxos", [("one", ["client"])], [], []) { Lifetime = TimeSpan.FromDays(days) });
+        var before = Serials();
+
+        var warnings = new[] { await RunAsync("renew --due"), await RunAsync("show") };
+
+        Assert.Equal(renews ? [] : before, before.Intersect(Serials()));
+        Assert.All(warnings, text => Assert.Equal(warns, text.Contains("--ca nodes --step trust", StringComparison.Ordinal)));
     }
 
     [Fact]
@@ -102,7 +133,7 @@ public sealed class TlsCommandTests : IDisposable
     [InlineData("--user alice:secret", "without a password")]
     [InlineData("--host db:6001", "without a port")]
     [InlineData("--host 10.0.0.256", "an IP address")]
-    [InlineData("--days 0", "from 1 to 1825")]
+    [InlineData("--days 0", "from 1 to 3650")]
     public async Task A_bad_name_creates_nothing(string options, string expected)
     {
         Assert.Contains(expected, await RunAsync($"create {options}", 2), StringComparison.Ordinal);

@@ -215,7 +215,7 @@ public sealed class FailoverTests
         Assert.Equal(3, outcome.ExitCode);
         Assert.Equal(
             $"paxosctl: {closing.Endpoint} cannot be reached: it closed the connection at once; "
-                + "perhaps it wants TLS: https://, or --cacert. Nothing was written.\n",
+                + "perhaps it wants TLS: --tls-folder, --cacert or https://. Nothing was written.\n",
             outcome.Error);
     }
 
