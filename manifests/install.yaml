@@ -4539,19 +4539,21 @@ spec:
                         description: "Additional volume mounts for the node's container."
                     default: {}
                 default: {}
+              insecure:
+                description: "Lets everybody who reaches the cluster read and write all keys. A new cluster then has neither TLS nor users, unless spec.tls and spec.auth ask for them. Adding it to a running cluster disables authentication, unless spec.auth enables it or lists users. Removing it changes nothing."
+                type: boolean
               tls:
-                description: "TLS on all ports, with mutual TLS between nodes. Requires version 0.4.0 or later."
+                description: "TLS on all ports, with mutual TLS between nodes. If it is left out, a running cluster keeps what it has."
                 type: object
                 properties:
                   source:
-                    description: "Where the nodes' certificates come from: Operator issues them, CertManager requests them from issuerRef, Secrets takes them from nodesSecret. With None all ports speak plaintext."
+                    description: "Where the nodes' certificates come from: Operator issues them, CertManager requests them from issuerRef, Secrets takes them from nodesSecret. With None all ports speak plaintext, which needs spec.insecure. Defaults to Operator in a new cluster, and to what a running one has."
                     type: string
                     enum:
                     - None
                     - Operator
                     - CertManager
                     - Secrets
-                    default: None
                   clients:
                     description: "Whether applications must use TLS. Optional also accepts plaintext on the same port, while applications migrate."
                     type: string
@@ -4600,20 +4602,19 @@ spec:
                       pattern: "^((\\*\\.)?([a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?\\.)*[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?|[0-9a-f]*:[0-9a-f:.]+)$"
                       maxLength: 253
                   validityDays:
-                    description: "How long a new certificate is valid. Defaults to 90 days on Kubernetes and 365 on Swarm. In days."
+                    description: "How long a new certificate is valid. On Kubernetes, which renews it, the default is 90 days and at most 365 apply. On Swarm the default is ten years. In days."
                     type: integer
                     format: int32
                     minimum: 1
-                    maximum: 365
+                    maximum: 3650
                 default: {}
               auth:
-                description: "Authentication, users and roles. Requires version 0.4.0 or later."
+                description: "Authentication, users and roles. If it is left out, a running cluster keeps its authentication."
                 type: object
                 properties:
                   enabled:
-                    description: "Enables authentication and role-based access control. Requires spec.tls."
+                    description: "Enables authentication and role-based access control, which need TLS. Defaults to true in a new cluster, and to what a running one has. false needs spec.insecure."
                     type: boolean
-                    default: false
                   anonymousMemberList:
                     description: "Allows etcd's MemberList call without authentication, for clients such as Patroni up to 4.1.0. Requires version 0.5.0 or later."
                     type: boolean
@@ -4662,7 +4663,7 @@ spec:
                                 pattern: "^.+$"
                                 maxLength: 1024
                   users:
-                    description: "Users to create and keep in sync with this list. Other users are not changed. On Kubernetes, the Secret CLUSTER-user-NAME contains everything that an application needs to connect as the user."
+                    description: "Users to create and keep in sync with this list. Other users are not changed. On Kubernetes, the Secret CLUSTER-user-NAME contains everything that an application needs to connect as the user. A new cluster that lists none gets the user app, with the role all-keys, until that is listed as Absent."
                     type: array
                     maxItems: 64
                     x-kubernetes-list-type: map
@@ -4679,7 +4680,7 @@ spec:
                           type: string
                           pattern: "^[A-Za-z0-9][-._@:A-Za-z0-9]{0,63}$"
                         roles:
-                          description: "The complete list of the user's roles: root, or names from spec.auth.roles. It must be a name of 1 to 64 letters, digits, '-', '.', '_', '@' and ':'."
+                          description: "The complete list of the user's roles: root, all-keys, or names from spec.auth.roles. It must be a name of 1 to 64 letters, digits, '-', '.', '_', '@' and ':'."
                           type: array
                           maxItems: 32
                           items:
@@ -4704,6 +4705,11 @@ spec:
                           description: "Whether the user gets a client certificate, which needs no password."
                           type: boolean
                           default: false
+                        namespace:
+                          description: "The namespace of the user's application, if it is not the cluster's. The operator keeps the user's Secret there and admits its pods, while that namespace consents with a label. Kubernetes only. It must be lower-case letters, digits and hyphens that begin with a letter and do not end with a hyphen (a DNS label)."
+                          type: string
+                          pattern: "^[a-z]([-a-z0-9]*[a-z0-9])?$"
+                          maxLength: 63
                         ensure:
                           description: "Whether the user should exist. Set it to Absent to delete the user and its Secret; merely removing the entry from the list deletes nothing. Defaults to Present."
                           type: string
@@ -5126,6 +5132,9 @@ spec:
                 properties:
                   showKeys:
                     description: "Whether the web UI shows keys and values to anyone who can open it while authentication is off. Requires version 0.5.0 or later."
+                    type: boolean
+                  public:
+                    description: "Serves the web UI also over plain HTTP and without a login. It then shows no key. Requires version 0.9.0 or later."
                     type: boolean
                 default: {}
               placement:
@@ -6525,21 +6534,21 @@ spec:
               message: "spec.consensus.autoCompactionRetention must be a number of revisions when spec.consensus.autoCompactionMode is revision, and a duration or at most 87600 hours when it is periodic. (rule retention-mode)"
               messageExpression: "'spec.consensus.autoCompactionRetention must be a number of revisions when spec.consensus.autoCompactionMode is revision, and a duration or at most 87600 hours when it is periodic. Given: %s and %s (rule retention-mode).'.format([self.consensus.autoCompactionRetention, self.consensus.autoCompactionMode])"
               fieldPath: ".consensus.autoCompactionRetention"
-            - rule: "self.tls.source == 'None' || !self.version.matches('^0+[.]0*[0-3][.]')"
+            - rule: "!has(self.tls.source) || self.tls.source == 'None' || !self.version.matches('^0+[.]0*[0-3][.]')"
               message: "spec.tls.source must be None unless spec.version is 0.4.0 or later: older nodes have no TLS. (rule tls-version)"
-              messageExpression: "'spec.tls.source must be None unless spec.version is 0.4.0 or later: older nodes have no TLS. Given: %s and %s (rule tls-version).'.format([self.tls.source, self.version])"
+              messageExpression: "'spec.tls.source must be None unless spec.version is 0.4.0 or later: older nodes have no TLS. Given: %s and %s (rule tls-version).'.format([(has(self.tls.source) ? self.tls.source : 'no source'), self.version])"
               fieldPath: ".tls.source"
-            - rule: "has(self.tls.issuerRef) == (self.tls.source == 'CertManager')"
+            - rule: "has(self.tls.issuerRef) == ((has(self.tls.source) ? self.tls.source : 'no source') == 'CertManager')"
               message: "spec.tls.issuerRef is required when spec.tls.source is CertManager, and not allowed otherwise. (rule tls-source)"
-              messageExpression: "'spec.tls.issuerRef is required when spec.tls.source is CertManager, and not allowed otherwise. Given: %s (rule tls-source).'.format([self.tls.source])"
+              messageExpression: "'spec.tls.issuerRef is required when spec.tls.source is CertManager, and not allowed otherwise. Given: %s (rule tls-source).'.format([(has(self.tls.source) ? self.tls.source : 'no source')])"
               fieldPath: ".tls.issuerRef"
-            - rule: "has(self.tls.nodesSecret) == (self.tls.source == 'Secrets')"
+            - rule: "has(self.tls.nodesSecret) == ((has(self.tls.source) ? self.tls.source : 'no source') == 'Secrets')"
               message: "spec.tls.nodesSecret is required when spec.tls.source is Secrets, and not allowed otherwise. (rule tls-source)"
-              messageExpression: "'spec.tls.nodesSecret is required when spec.tls.source is Secrets, and not allowed otherwise. Given: %s (rule tls-source).'.format([self.tls.source])"
+              messageExpression: "'spec.tls.nodesSecret is required when spec.tls.source is Secrets, and not allowed otherwise. Given: %s (rule tls-source).'.format([(has(self.tls.source) ? self.tls.source : 'no source')])"
               fieldPath: ".tls.nodesSecret"
-            - rule: "!self.auth.enabled || self.tls.source != 'None'"
+            - rule: "!has(self.auth.enabled) || !self.auth.enabled || (has(self.tls.source) ? self.tls.source : 'no source') != 'None'"
               message: "spec.auth.enabled needs a spec.tls.source such as Operator: without TLS anybody can read passwords and impersonate a node. (rule auth-tls)"
-              messageExpression: "'spec.auth.enabled needs a spec.tls.source such as Operator: without TLS anybody can read passwords and impersonate a node. Given: %s (rule auth-tls).'.format([self.tls.source])"
+              messageExpression: "'spec.auth.enabled needs a spec.tls.source such as Operator: without TLS anybody can read passwords and impersonate a node. Given: %s (rule auth-tls).'.format([(has(self.tls.source) ? self.tls.source : 'no source')])"
               fieldPath: ".auth.enabled"
             - rule: "!has(self.backup) || has(self.backup.destination.s3) != has(self.backup.destination.volume)"
               message: "spec.backup.destination must have either s3 or volume. (rule backup-destination)"
@@ -6846,6 +6855,23 @@ spec:
               defaults:
                 description: "The version whose defaults the cluster was founded with, and keeps: 0.9, or 0.1 for any earlier one."
                 type: string
+              security:
+                description: "The TLS and the authentication that the cluster has, and keeps while the spec leaves them out."
+                type: object
+                properties:
+                  tls:
+                    description: "The source of the certificates; None without TLS."
+                    type: string
+                    maxLength: 16
+                    default: ""
+                  users:
+                    description: "Whether callers must log in. If not, everybody who reaches the cluster can read and write all keys."
+                    type: boolean
+                    default: false
+                  record:
+                    description: "What applies while spec.tls or spec.auth is left out, as JSON. The claims have a copy."
+                    type: string
+                    default: ""
               acceptors:
                 description: "The acceptors."
                 type: object
@@ -7188,10 +7214,18 @@ spec:
           message: "spec.learners.storage.size cannot be less than status.learners.granted, because volumes cannot shrink. (rule storage-grows)"
           messageExpression: "'spec.learners.storage.size cannot be less than status.learners.granted, because volumes cannot shrink. Given: %s before, now %s (rule storage-grows).'.format([oldSelf.spec.learners.storage.size, self.spec.learners.storage.size])"
           fieldPath: ".spec.learners.storage.size"
-        - rule: "!has(self.status) || !has(self.status.initialized) || !self.status.initialized || (self.spec.tls.source == 'None') == (oldSelf.spec.tls.source == 'None') || (self.spec.tls.source == 'None' ? oldSelf.spec.tls.clients : self.spec.tls.clients) == 'Optional'"
+        - rule: "!has(self.status) || !has(self.status.initialized) || !self.status.initialized || ((has(self.spec.tls.source) ? self.spec.tls.source : has(self.status) && has(self.status.security) ? self.status.security.tls : 'None') == 'None') == ((has(oldSelf.spec.tls.source) ? oldSelf.spec.tls.source : has(self.status) && has(self.status.security) ? self.status.security.tls : 'None') == 'None') || ((has(self.spec.tls.source) ? self.spec.tls.source : has(self.status) && has(self.status.security) ? self.status.security.tls : 'None') == 'None' ? oldSelf.spec.tls.clients : self.spec.tls.clients) == 'Optional' || !has(self.spec.tls.source)"
           message: "spec.tls.clients must be Optional when TLS is enabled on a running cluster, and before it is disabled, so that applications have time to switch. (rule tls-step)"
-          messageExpression: "'spec.tls.clients must be Optional when TLS is enabled on a running cluster, and before it is disabled, so that applications have time to switch. Given: %s before, now %s (rule tls-step).'.format([oldSelf.spec.tls.source, self.spec.tls.source])"
+          messageExpression: "'spec.tls.clients must be Optional when TLS is enabled on a running cluster, and before it is disabled, so that applications have time to switch. Given: %s before, now %s (rule tls-step).'.format([(has(oldSelf.spec.tls.source) ? oldSelf.spec.tls.source : has(self.status) && has(self.status.security) ? self.status.security.tls : 'None'), (has(self.spec.tls.source) ? self.spec.tls.source : has(self.status) && has(self.status.security) ? self.status.security.tls : 'None')])"
           fieldPath: ".spec.tls.clients"
+        - rule: "!(has(self.status) && has(self.status.security) && self.status.security.users) || (has(self.spec.insecure) && self.spec.insecure) || !(has(self.spec.tls.source) && self.spec.tls.source == 'None') || (has(oldSelf.spec.tls.source) && oldSelf.spec.tls.source == 'None')"
+          message: "spec.tls.source: None needs spec.insecure: true, because everybody who reaches the cluster could read and write all keys. (rule insecure)"
+          messageExpression: "'spec.tls.source: None needs spec.insecure: true, because everybody who reaches the cluster could read and write all keys. Given: %s (rule insecure).'.format([self.spec.tls.source])"
+          fieldPath: ".spec.tls.source"
+        - rule: "!(has(self.status) && has(self.status.security) && self.status.security.users) || (has(self.spec.insecure) && self.spec.insecure) || !(has(self.spec.auth.enabled) && self.spec.auth.enabled == false) || (has(oldSelf.spec.auth.enabled) && oldSelf.spec.auth.enabled == false)"
+          message: "spec.auth.enabled: false needs spec.insecure: true, because everybody who reaches the cluster could read and write all keys. (rule insecure)"
+          messageExpression: "'spec.auth.enabled: false needs spec.insecure: true, because everybody who reaches the cluster could read and write all keys. Given: %s (rule insecure).'.format([self.spec.auth.enabled])"
+          fieldPath: ".spec.auth.enabled"
         - rule: "!has(self.spec.replicaOf) || !((self.metadata.name + '-client:6001') in self.spec.replicaOf.endpoints.map(endpoint, endpoint.find('[^/]+:[0-9]+')))"
           message: "spec.replicaOf.endpoints must name another cluster: a cluster cannot replicate itself. (rule replica-self)"
           messageExpression: "'spec.replicaOf.endpoints must name another cluster: a cluster cannot replicate itself. Given: %s (rule replica-self).'.format([self.spec.replicaOf.endpoints])"

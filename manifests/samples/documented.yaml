@@ -44,6 +44,9 @@ spec:
         memory: 128Mi
       limits:
         memory: 512Mi
+  # /view-logs needs no login, and shows no key.
+  page:
+    public: true
   # Ports of Swarm's hosts, counted from here over proposers, acceptors, learners and clients in this order.
   publish:
     webFrom: 8001

@@ -13,7 +13,7 @@ public static class CelRules
 {
     private const string Spec = "spec";
     private const string Acceptors = "spec.acceptors.replicas";
-    private const string BeforeNowSeparator = " before, now ";
+    internal const string BeforeNowSeparator = " before, now ";
 
     public static IReadOnlyList<CelRule> All { get; } =
     [
@@ -35,7 +35,7 @@ public static class CelRules
         .. Hosts(),
         .. Service(),
         .. Compaction(),
-        .. Security(),
+        .. SecurityCelRules.All(),
         .. Backups(),
         .. Replication(),
         .. ReservedKeys("podTemplate"),
@@ -201,34 +201,6 @@ public static class CelRules
             "spec.consensus.autoCompactionRetention must be a number of revisions when spec.consensus.autoCompactionMode is revision, and "
                 + $"a duration or at most {CompactionRules.HoursMax} hours when it is periodic.",
             Retention, "self.consensus.autoCompactionMode");
-    }
-
-    private static IEnumerable<CelRule> Security()
-    {
-        const string Source = "self.tls.source";
-        yield return new("tls-version", Spec, "spec.tls.source", $"{Source} == 'None' || !self.version.matches('^0+[.]0*[0-3][.]')",
-            $"spec.tls.source must be None unless spec.version is {NodeVersion.Security} or later: older nodes have no TLS.",
-            Source, "self.version");
-        foreach (var (field, source) in new[] { ("issuerRef", TlsSource.CertManager), ("nodesSecret", TlsSource.Secrets) })
-        {
-            yield return new("tls-source", Spec, $"spec.tls.{field}", $"has(self.tls.{field}) == ({Source} == '{source}')",
-                $"spec.tls.{field} is required when spec.tls.source is {source}, and not allowed otherwise.", Source);
-        }
-
-        yield return new("auth-tls", Spec, "spec.auth.enabled", $"!self.auth.enabled || {Source} != 'None'",
-            "spec.auth.enabled needs a spec.tls.source such as Operator: without TLS anybody can read passwords and impersonate a node.",
-            Source);
-
-        const string NewTls = "self.spec.tls";
-        const string OldTls = "oldSelf.spec.tls";
-        yield return new("tls-step", "", "spec.tls.clients",
-            "!has(self.status) || !has(self.status.initialized) || !self.status.initialized || "
-                + $"({NewTls}.source == 'None') == ({OldTls}.source == 'None') || "
-                + $"({NewTls}.source == 'None' ? {OldTls}.clients : {NewTls}.clients) == 'Optional'",
-            "spec.tls.clients must be Optional when TLS is enabled on a running cluster, and before it is disabled, so that applications "
-                + "have time to switch.",
-            $"{OldTls}.source", $"{NewTls}.source")
-        { Separator = BeforeNowSeparator };
     }
 
     private static IEnumerable<CelRule> Backups()

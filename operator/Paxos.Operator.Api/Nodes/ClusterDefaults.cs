@@ -11,7 +11,7 @@ internal static class ClusterDefaults
     /// <summary>Two learners, no memory limit, and a quota of 2 GiB.</summary>
     public const string Fixed = "0.1";
 
-    /// <summary>Learners and copies follow from the acceptors, and the store's limit from disks and a memory limit.</summary>
+    /// <summary>Learners and copies follow from the acceptors, and the store's limit from disks and memory. The cluster is closed.</summary>
     public const string Fitted = "0.9";
 
     /// <summary>The annotation of claims, and the label of Swarm's services, that records them; absent for <see cref="Fixed"/>.</summary>
@@ -32,9 +32,17 @@ internal static class ClusterDefaults
     public static int CopiesFor(ClusterSpec spec) => Math.Max(2, (spec.Acceptors.Replicas + 1) / 2);
 
     /// <param name="recorded">Null to keep what the status has, or else to take the cluster for a new one.</param>
-    public static PaxosCluster Apply(PaxosCluster cluster, string? recorded = null)
+    /// <param name="security">Likewise, for <see cref="ClusterSecurity"/>, which decides only once for a resource.</param>
+    public static PaxosCluster Apply(PaxosCluster cluster, string? recorded = null, SecurityRecord? security = null)
     {
         var defaults = recorded ?? cluster.Status.Defaults ?? ForNew(cluster.Spec);
+        if (cluster.Security is null)
+        {
+            security ??= SecurityRecord.Parse(cluster.Status.Security?.Record)
+                ?? (cluster.Status.Initialized == true ? SecurityRecord.Of(hasTls: false, hasUsers: false) : null);
+            cluster = ClusterSecurity.Apply(cluster, security, closesNew: defaults != Fixed);
+        }
+
         var spec = defaults == Fixed ? WithFixedSizes(cluster.Spec) : cluster.Spec;
         spec = spec with { Acceptors = spec.Acceptors with { Resources = Fit(spec.Acceptors, holdsStore: spec.IsCombined) } };
         spec = spec.IsCombined ? spec : spec with

@@ -22,6 +22,9 @@ public static class NodeImage
     /// <summary>The port of the web page, status, metrics and probes.</summary>
     public const int WebPort = 8000;
 
+    /// <summary>The port of a pod that has only the metrics and the probes, in plaintext and without a login. Since 0.9.0.</summary>
+    public const int MetricsPort = 9090;
+
     /// <summary>The port of a client node for applications.</summary>
     public const int ClientPort = 6001;
 

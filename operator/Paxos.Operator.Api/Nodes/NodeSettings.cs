@@ -7,6 +7,9 @@ namespace Paxos.Operator.Api.Nodes;
 /// <summary>The settings that all nodes of a cluster have in common.</summary>
 public static class NodeSettings
 {
+    /// <summary>Lets a node found, or run in, a cluster without TLS or without users.</summary>
+    public const string Insecure = "insecure";
+
     private const string TrimCopies = "trim-copies";
 
     /// <summary>
@@ -44,6 +47,7 @@ public static class NodeSettings
             ("acceptors", string.Join(',', acceptors.Select(acceptor => $"{acceptor.Name}={acceptor.Host}:{NodeImage.PeerPort}"))),
             ("anonymous-member-list", allowsAnonymousList ? "true" : null),
             ("preferred-leaders", preferredLeaders.Count > 0 ? string.Join(',', preferredLeaders) : null),
+            (Insecure, cluster.Spec.IsOpen && NodeVersion.IsAtLeast(cluster, NodeVersion.ClosedClusters) ? "true" : null),
             .. For(cluster),
         ];
         return settings.Where(entry => entry.Value is not null)

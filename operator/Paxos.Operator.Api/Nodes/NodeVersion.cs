@@ -61,6 +61,9 @@ public static partial class NodeVersion
     /// <summary>A cluster that is founded with it gets the defaults of <see cref="ClusterDefaults"/>.</summary>
     internal static readonly string FittedDefaults = FeatureVersions.FittedDefaults.ToString();
 
+    /// <summary>The settings <c>insecure</c>, <c>public-pages</c> and <c>metrics-port</c>.</summary>
+    internal static readonly string ClosedClusters = FittedDefaults;
+
     /// <summary>Whether nodes of this version can change their acceptors.</summary>
     public static bool CanReconfigure(string version) => IsAtLeast(version, Reconfiguration);
 

@@ -29,17 +29,17 @@ public static class ApiReader
             },
             ["spec"] = resource["spec"]?.DeepClone(),
         };
-        var result = ClusterReader.Read((DocumentMapping)ToDocument(userFields));
+        var result = ClusterReader.Read(ToDocument(userFields));
         var cluster = result.Cluster ?? new PaxosCluster();
         cluster = cluster with { Metadata = MetadataOf(metadata), Status = StatusJson.Read(resource["status"]) };
         return (cluster, result with { Cluster = result.Cluster is null ? null : cluster });
     }
 
     // The positions are synthetic; they only keep the findings in field order.
-    private static DocumentNode ToDocument(JsonObject root)
+    internal static DocumentMapping ToDocument(JsonObject root)
     {
         var nodeCount = 0;
-        return Convert(root);
+        return (DocumentMapping)Convert(root);
 
         TextPosition NextPosition() => new(1, ++nodeCount);
 

@@ -15,7 +15,7 @@ public static class ClusterWriter
 
     public static JsonObject ToJson(PaxosCluster cluster) => ToJson(cluster, PaxosCluster.Schema);
 
-    private static JsonObject ToJson(object owner, ObjectSchema schema) =>
+    internal static JsonObject ToJson(object owner, ObjectSchema schema) =>
         JsonNodes.Fields(schema.Fields.Select(field => (field.Name, ToNode(field, field.ValueIn(owner)))));
 
     private static JsonNode? ToNode(FieldSchema field, object? value) => value switch

@@ -37,10 +37,12 @@ internal sealed class FieldBinder(FindingCollector findings)
 
     private readonly Dictionary<string, TextPosition> positions = [];
 
-    public PaxosCluster Bind(DocumentMapping document)
+    public PaxosCluster Bind(DocumentMapping document) => (PaxosCluster)Bind(document, PaxosCluster.Schema);
+
+    public object Bind(DocumentMapping document, ObjectSchema schema)
     {
         positions[""] = document.Position;
-        return (PaxosCluster)BindObject(document, PaxosCluster.Schema, "");
+        return BindObject(document, schema, "");
     }
 
     /// <summary>Returns where a field begins. If it is missing, that is the position of the object that should contain it.</summary>

@@ -8,11 +8,21 @@ public sealed record AuthSpec
     /// <summary>The name of the built-in superuser and its role. Neither may be declared in the spec.</summary>
     public const string Root = "root";
 
+    /// <summary>The user of a cluster that was founded without listed ones.</summary>
+    public const string DefaultUser = "app";
+
+    /// <summary>A role that may read and write every key, and that a user can have without its being listed.</summary>
+    public const string AllKeys = "all-keys";
+
     internal const string NamePattern = "^[A-Za-z0-9][-._@:A-Za-z0-9]{0,63}$";
     internal const string NameText = "a name of 1 to 64 letters, digits, '-', '.', '_', '@' and ':'";
 
-    [Field("Enables authentication and role-based access control. Requires spec.tls.")]
-    public bool Enabled { get; init; }
+    /// <summary>The field as it was written. Other code asks <see cref="Enabled"/>, once the defaults are filled in.</summary>
+    [Field(
+        "Enables authentication and role-based access control, which need TLS. Defaults to true in a new cluster, and to what a running "
+            + "one has. false needs spec.insecure.",
+        Name = "enabled")]
+    public bool? EnabledField { get; init; }
 
     [Field(
         "Allows etcd's MemberList call without authentication, for clients such as Patroni up to 4.1.0. Requires version 0.5.0 or later.")]
@@ -23,15 +33,24 @@ public sealed record AuthSpec
 
     [Field(
         "Users to create and keep in sync with this list. Other users are not changed. On Kubernetes, the Secret CLUSTER-user-NAME "
-            + "contains everything that an application needs to connect as the user.",
+            + "contains everything that an application needs to connect as the user. A new cluster that lists none gets the user app, "
+            + "with the role all-keys, until that is listed as Absent.",
         Key = "name",
         ItemsMax = 64)]
     public IReadOnlyList<AuthUser> Users { get; init; } = [];
+
+    public bool Enabled
+    {
+        get => EnabledField == true;
+        init => EnabledField = value;
+    }
 
     /// <summary>The listed users that are not declared absent.</summary>
     public IEnumerable<AuthUser> PresentUsers => Users.Where(user => user.Ensure != UserPresence.Absent);
 
     public IEnumerable<AuthUser> AbsentUsers => Users.Where(user => user.Ensure == UserPresence.Absent);
+
+    internal bool IsLeftOut => this is { EnabledField: null, AnonymousMemberList: null, Roles: [], Users: [] };
 }
 
 public sealed record AuthRole
@@ -75,7 +94,7 @@ public sealed record AuthUser
     [Required]
     public string Name { get; init; } = "";
 
-    [Field("The complete list of the user's roles: root, or names from "
+    [Field("The complete list of the user's roles: root, all-keys, or names from "
         + "spec.auth.roles.", Pattern = AuthSpec.NamePattern, PatternText = AuthSpec.NameText, ItemsMax = 32)]
     public IReadOnlyList<string> Roles { get; init; } = [];
 
@@ -85,6 +104,14 @@ public sealed record AuthUser
 
     [Field("Whether the user gets a client certificate, which needs no password.")]
     public bool Certificate { get; init; }
+
+    [Field(
+        "The namespace of the user's application, if it is not the cluster's. The operator keeps the user's Secret there and admits its "
+            + "pods, while that namespace consents with a label. Kubernetes only.",
+        Pattern = TextPatterns.LabelPattern,
+        PatternText = TextPatterns.LabelText,
+        LengthMax = TextPatterns.LabelLengthMax)]
+    public string? Namespace { get; init; }
 
     [Field(
         "Whether the user should exist. Set it to Absent to delete the user and its Secret; merely removing the entry from the list "

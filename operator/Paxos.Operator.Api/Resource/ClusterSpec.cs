@@ -38,10 +38,15 @@ public sealed record ClusterSpec
     [Field("The nodes that applications connect to.")]
     public ClientsSpec Clients { get; init; } = new();
 
-    [Field("TLS on all ports, with mutual TLS between nodes. Requires version 0.4.0 or later.")]
+    [Field("Lets everybody who reaches the cluster read and write all keys. A new cluster then has neither TLS nor users, unless spec.tls "
+        + "and spec.auth ask for them. Adding it to a running cluster disables authentication, unless spec.auth enables it or lists users. "
+        + "Removing it changes nothing.")]
+    public bool? Insecure { get; init; }
+
+    [Field("TLS on all ports, with mutual TLS between nodes. If it is left out, a running cluster keeps what it has.")]
     public TlsSpec Tls { get; init; } = new();
 
-    [Field("Authentication, users and roles. Requires version 0.4.0 or later.")]
+    [Field("Authentication, users and roles. If it is left out, a running cluster keeps its authentication.")]
     public AuthSpec Auth { get; init; } = new();
 
     [Field(
@@ -118,6 +123,9 @@ public sealed record ClusterSpec
     public bool Paused { get; init; }
 
     public bool IsCombined => Layout == NodeLayout.Combined;
+
+    /// <summary>Whether callers need no login, in a spec whose defaults are filled in.</summary>
+    public bool IsOpen => !Tls.IsEnabled || !Auth.Enabled;
 }
 
 /// <summary>How the four roles are assigned to nodes.</summary>

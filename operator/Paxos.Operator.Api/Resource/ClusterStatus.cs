@@ -6,8 +6,8 @@ namespace Paxos.Operator.Api.Resource;
 /// <summary>
 /// The status of a PaxosCluster. Each reconciliation rebuilds it from the nodes and from Kubernetes. Only these values carry over: those
 /// that are written once (<see cref="ClusterId"/>, <see cref="Initialized"/>, <see cref="Defaults"/>, <see cref="Restore"/>), the last
-/// known <see cref="Backup"/> and <see cref="Replica"/>, the highest <see cref="ClusterVersion"/>, the conditions' transition times,
-/// <see cref="FailingSince"/>, <see cref="MemberStatus.SilentSince"/> and <see cref="MemberStatus.UnreadySince"/>.
+/// known <see cref="Security"/>, <see cref="Backup"/> and <see cref="Replica"/>, the highest <see cref="ClusterVersion"/>, the conditions'
+/// transition times, <see cref="FailingSince"/>, <see cref="MemberStatus.SilentSince"/> and <see cref="MemberStatus.UnreadySince"/>.
 /// </summary>
 public sealed record ClusterStatus
 {
@@ -58,6 +58,9 @@ public sealed record ClusterStatus
     [Field("The version whose defaults the cluster was founded with, and keeps: 0.9, or 0.1 for any earlier one.")]
     public string? Defaults { get; init; }
 
+    [Field("The TLS and the authentication that the cluster has, and keeps while the spec leaves them out.")]
+    public SecurityStatus? Security { get; init; }
+
     [Field("The acceptors.")]
     public AcceptorsStatus? Acceptors { get; init; }
 
@@ -95,6 +98,18 @@ public sealed record ClusterStatus
         + "warning) appear only while true. A replica has ReplicaHealthy, and spec.replicaOf.promote adds Promoted.",
         Key = "type", ItemsMax = 16)]
     public IReadOnlyList<StatusCondition> Conditions { get; init; } = [];
+}
+
+public sealed record SecurityStatus
+{
+    [Field("The source of the certificates; None without TLS.", LengthMax = 16)]
+    public string Tls { get; init; } = "";
+
+    [Field("Whether callers must log in. If not, everybody who reaches the cluster can read and write all keys.")]
+    public bool Users { get; init; }
+
+    [Field("What applies while spec.tls or spec.auth is left out, as JSON. The claims have a copy.")]
+    public string Record { get; init; } = "";
 }
 
 public sealed record LeaderStatus

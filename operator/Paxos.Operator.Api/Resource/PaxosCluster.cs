@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using Paxos.Operator.Api.Nodes;
 using Paxos.Operator.Api.Schema;
 
 namespace Paxos.Operator.Api.Resource;
@@ -38,6 +39,9 @@ public sealed record PaxosCluster
 
     /// <summary>The status, which only the operator writes. A resource that was read from a file has none.</summary>
     public ClusterStatus Status { get; init; } = new();
+
+    /// <summary>What <see cref="ClusterDefaults.Apply"/> has decided about TLS and users; null while the spec is as it was written.</summary>
+    internal ClusterSecurity? Security { get; init; }
 }
 
 public sealed record ClusterMetadata

@@ -6,8 +6,9 @@ namespace Paxos.Operator.Api.Resource;
 public sealed record TlsSpec
 {
     [Field("Where the nodes' certificates come from: Operator issues them, CertManager requests them from issuerRef, Secrets takes them "
-        + "from nodesSecret. With None all ports speak plaintext.")]
-    public TlsSource Source { get; init; } = TlsSource.None;
+        + "from nodesSecret. With None all ports speak plaintext, which needs spec.insecure. Defaults to Operator in a new cluster, and "
+        + "to what a running one has.")]
+    public TlsSource? Source { get; init; }
 
     [Field("Whether applications must use TLS. Optional also accepts plaintext on the same port, while applications migrate.")]
     public ClientTls Clients { get; init; } = ClientTls.Required;
@@ -42,13 +43,16 @@ public sealed record TlsSpec
     public IReadOnlyList<string> ServerNames { get; init; } = [];
 
     [Field(
-        "How long a new certificate is valid. Defaults to 90 days on Kubernetes and 365 on Swarm.",
+        "How long a new certificate is valid. On Kubernetes, which renews it, the default is 90 days and at most 365 apply. On Swarm the "
+            + "default is ten years.",
         Unit = "days",
         Minimum = 1,
-        Maximum = 365)]
+        Maximum = 3_650)]
     public int? ValidityDays { get; init; }
 
-    public bool IsEnabled => Source != TlsSource.None;
+    public bool IsEnabled => Source is not (null or TlsSource.None);
+
+    internal bool IsLeftOut => ServerNames.Count == 0 && this == new TlsSpec { ServerNames = ServerNames };
 }
 
 /// <summary>Where the certificates of nodes come from.</summary>

@@ -15,6 +15,9 @@ public sealed class FieldAttribute(string description, [CallerLineNumber] int li
 
     public int Line { get; } = line;
 
+    /// <summary>The name in YAML; empty if it is the property's.</summary>
+    public string Name { get; init; } = "";
+
     public string Unit { get; init; } = "";
 
     public int Minimum { get; init; } = int.MinValue;

@@ -14,7 +14,7 @@ public sealed class FieldSchema
         Attribute = field;
         Type = type;
         ValueType = valueType;
-        Name = char.ToLowerInvariant(property.Name[0]) + property.Name[1..];
+        Name = field.Name.Length > 0 ? field.Name : char.ToLowerInvariant(property.Name[0]) + property.Name[1..];
         HasRequiredAttribute = property.IsDefined(typeof(RequiredAttribute));
         NodeSetting = property.GetCustomAttribute<NodeSettingAttribute>()?.Name;
         Since = property.GetCustomAttribute<NodeSettingAttribute>()?.Since ?? "";

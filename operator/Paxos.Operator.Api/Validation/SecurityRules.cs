@@ -7,6 +7,9 @@ namespace Paxos.Operator.Api.Validation;
 /// <summary>Rules about TLS, users and roles.</summary>
 internal static class SecurityRules
 {
+    public const string InsecureRule = "needs spec.insecure: true, because everybody who reaches the cluster could read and write all keys.";
+
+    private const string Enabled = "spec.auth.enabled";
     private const string Source = "spec.tls.source";
     private const string Roles = "spec.auth.roles";
     private const string Users = "spec.auth.users";
@@ -17,14 +20,8 @@ internal static class SecurityRules
     {
         var auth = cluster.Spec.Auth;
         CheckTls(cluster, findings);
-        if (auth.Enabled && !cluster.Spec.Tls.IsEnabled)
-        {
-            findings.AddError("auth-tls", "spec.auth.enabled",
-                $"spec.auth.enabled needs TLS: without it anybody can read passwords and impersonate a node. {Source} is None; set it to "
-                    + "Operator.", Source);
-        }
-
-        if (!auth.Enabled && auth.Users.Count + auth.Roles.Count > 0)
+        CheckAuthHasTls(cluster.Spec.Tls, auth, findings);
+        if (auth.EnabledField == false && auth.Users.Count + auth.Roles.Count > 0)
         {
             findings.AddWarning(
                 "auth-off", "spec.auth.enabled",
@@ -41,6 +38,41 @@ internal static class SecurityRules
         foreach (var user in auth.PresentUsers)
         {
             CheckUser(user, auth, findings);
+        }
+    }
+
+    /// <summary>Returns the errors that a file alone does not show, because they depend on what its cluster has.</summary>
+    /// <param name="spec">As it was written.</param>
+    /// <param name="tls">With what was left out filled in, like <paramref name="auth"/>.</param>
+    public static IReadOnlyList<Finding> CheckAgainstRecord(
+        ClusterSpec spec, TlsSpec tls, AuthSpec auth, SecurityRecord record, bool mustBeClosed)
+    {
+        var findings = new FindingList();
+        if (mustBeClosed && spec.Insecure != true && (!tls.IsEnabled || !auth.Enabled))
+        {
+            var (path, value) = tls.IsEnabled ? (Enabled, "false") : (Source, "None");
+            findings.AddError("insecure", path, $"{path}: {value} {InsecureRule} Add that, or leave {path} out.");
+        }
+        else
+        {
+            CheckAuthHasTls(tls, auth, findings);
+        }
+
+        if (record.Incomplete && spec.Auth.IsLeftOut && auth.Enabled)
+        {
+            findings.AddError("auth-lost", "spec.auth", "spec.auth is left out, and its users were too many to be recorded. Put it back.");
+        }
+
+        return findings.All;
+    }
+
+    private static void CheckAuthHasTls(TlsSpec tls, AuthSpec auth, FindingList findings)
+    {
+        if (auth.Enabled && tls.Source == TlsSource.None)
+        {
+            findings.AddError("auth-tls", Enabled,
+                $"{Enabled} needs TLS: without it anybody can read passwords and impersonate a node. {Source} is None; set it to "
+                    + $"Operator, or set {Enabled} to false.", Source);
         }
     }
 
@@ -69,7 +101,7 @@ internal static class SecurityRules
             {
                 findings.AddError("tls-source", path,
                     $"{path} is required when {Source} is {source}, and not allowed otherwise. It is {value ?? "not given"}, and the "
-                        + $"source is {tls.Source}.", Source);
+                        + $"source is {tls.Source?.ToString() ?? "not given"}.", Source);
             }
         }
     }
@@ -102,10 +134,13 @@ internal static class SecurityRules
 
     private static void CheckUser(AuthUser user, AuthSpec auth, FindingList findings)
     {
-        foreach (var role in user.Roles.Except([AuthSpec.Root, .. auth.Roles.Select(role => role.Name)]))
+        foreach (var role in user.Roles.Except([AuthSpec.Root, AuthSpec.AllKeys, .. auth.Roles.Select(role => role.Name)]))
         {
             findings.AddError(
-                "auth-lists", Users, $"A role in {Users} must be root or be listed in {Roles}. User '{user.Name}' has '{role}'.", Roles);
+                "auth-lists",
+                Users,
+                $"A role in {Users} must be root or {AuthSpec.AllKeys}, or be listed in {Roles}. User '{user.Name}' has '{role}'.",
+                Roles);
         }
 
         if (user.Certificate && !ObjectName.IsMatch(user.Name))

@@ -1,0 +1,87 @@
+using Paxos.Operator.Api.Resource;
+using Paxos.Operator.Api.Validation;
+
+namespace Paxos.Operator.Api.Nodes;
+
+/// <summary>
+/// Decides whether a cluster has TLS and users. A new one has both unless it says <c>spec.insecure</c>. In an existing one, what the
+/// resource leaves out is as recorded, so that no upgrade, revert or lost field opens it or locks its applications out.
+/// </summary>
+/// <param name="Record">What to record now.</param>
+/// <param name="Errors">Why the resource must be refused. Its effective spec then has the TLS and the users that were recorded.</param>
+internal sealed record ClusterSecurity(SecurityRecord Record, IReadOnlyList<Finding> Errors)
+{
+    /// <param name="recorded">Null for a new cluster.</param>
+    /// <param name="closesNew">Whether a new cluster is closed by default. Versions before 0.9.0 found an open one.</param>
+    public static PaxosCluster Apply(PaxosCluster cluster, SecurityRecord? recorded, bool closesNew)
+    {
+        var spec = cluster.Spec;
+        var before = recorded ?? ForNew(spec, closesNew);
+        var (tls, auth) = (TlsOf(spec, before), AuthOf(spec, before));
+        var errors = SecurityRules.CheckAgainstRecord(
+            spec, tls, auth, before, mustBeClosed: recorded?.IsClosed ?? closesNew);
+        if (errors.Count > 0)
+        {
+            return With(cluster, before.Tls, before.Auth, new(before, errors));
+        }
+
+        var defaultUser = before.DefaultUser && !auth.AbsentUsers.Any(user => user.Name == AuthSpec.DefaultUser);
+        var record = new SecurityRecord
+        {
+            // Fields beside a source that was never named are taken back by removing them, like any other field.
+            Tls = spec.Tls.Source is null && !spec.Tls.IsLeftOut ? SourceOf(tls) : tls,
+
+            // The entries of a cluster with the default user are additions, which end with the section. Otherwise they are all it has.
+            Auth = before.DefaultUser || !auth.Enabled ? new() { Enabled = auth.Enabled } : auth,
+            DefaultUser = defaultUser,
+            Insecure = spec.Insecure == true,
+        };
+        return With(cluster, tls, auth, new(record, []));
+    }
+
+    private static SecurityRecord ForNew(ClusterSpec spec, bool closesNew)
+    {
+        var isClosed = closesNew && spec.Insecure != true;
+        var hasUsers = isClosed || (spec.Auth.EnabledField ?? spec.Auth.PresentUsers.Any());
+        return SecurityRecord.Of(hasTls: hasUsers, hasUsers) with
+        {
+            DefaultUser = closesNew && hasUsers && !spec.Auth.PresentUsers.Any(),
+            Insecure = spec.Insecure == true,
+        };
+    }
+
+    private static TlsSpec TlsOf(ClusterSpec spec, SecurityRecord before) => spec.Tls switch
+    {
+        { Source: not null } given => given,
+        { IsLeftOut: true } => before.Tls,
+        var given => given with { Source = before.Tls.Source, IssuerRef = before.Tls.IssuerRef, NodesSecret = before.Tls.NodesSecret },
+    };
+
+    private static AuthSpec AuthOf(ClusterSpec spec, SecurityRecord before) => spec.Auth switch
+    {
+        { EnabledField: not null } given => given,
+
+        // Only adding the word opens. Where it stood already, a section that is missing now was lost.
+        var given when spec.Insecure == true && !before.Insecure && !given.PresentUsers.Any() => given with { Enabled = false },
+        { IsLeftOut: true } => before.Auth,
+        var given => given with { Enabled = before.Auth.Enabled },
+    };
+
+    private static TlsSpec SourceOf(TlsSpec tls) => new() { Source = tls.Source, IssuerRef = tls.IssuerRef, NodesSecret = tls.NodesSecret };
+
+    private static PaxosCluster With(PaxosCluster cluster, TlsSpec tls, AuthSpec auth, ClusterSecurity security)
+    {
+        if (auth.Enabled && security.Record.DefaultUser && !auth.Users.Any(user => user.Name == AuthSpec.DefaultUser))
+        {
+            auth = auth with { Users = [new() { Name = AuthSpec.DefaultUser, Roles = [AuthSpec.AllKeys] }, .. auth.Users] };
+        }
+
+        if (auth.PresentUsers.Any(user => user.Roles.Contains(AuthSpec.AllKeys)) && !auth.Roles.Any(role => role.Name == AuthSpec.AllKeys))
+        {
+            var allKeys = new AuthRole { Name = AuthSpec.AllKeys, Permissions = [new() { Access = KeyAccess.ReadWrite, Prefix = "" }] };
+            auth = auth with { Roles = [allKeys, .. auth.Roles] };
+        }
+
+        return cluster with { Spec = cluster.Spec with { Tls = tls, Auth = auth }, Security = security };
+    }
+}
