@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using System.Security.Cryptography;
 using Google.Protobuf;
 using Grpc.Core;
 using Paxos.Node.Protos.Etcd;
@@ -29,21 +30,21 @@ public sealed class AccessClient(CallInvoker invoker, IReadOnlyDictionary<string
         return (status.Enabled, status.AuthRevision);
     }
 
-    /// <summary>Reads root and what the spec lists. It logs in as each user, which is the only way to compare a password.</summary>
+    /// <summary>
+    /// Reads root, the record, and what the spec or the record names. It logs in as each user, which is the only way to compare a password.
+    /// </summary>
     public async Task<AccessState> ReadAsync(AuthSpec spec, CancellationToken cancellationToken)
     {
         var (isEnabled, _) = await ReadStatusAsync(cancellationToken);
         var roles = new Dictionary<string, IReadOnlyList<KeyGrant>>();
         var users = new Dictionary<string, UserState>();
         var allRoles = await auth.RoleListAsync(new(), Options(cancellationToken));
-        foreach (var name in spec.Roles.Select(role => role.Name).Append(AuthSpec.Root).Intersect(allRoles.Roles))
-        {
-            var role = await auth.RoleGetAsync(new() { Role = name }, Options(cancellationToken));
-            roles[name] = [.. role.Perm.Select(one => new KeyGrant((KeyAccess)one.PermType, one.Key.Memory, one.RangeEnd.Memory))];
-        }
+        await ReadRolesAsync([AuthSpec.Root, AccessRecord.Role, .. spec.Roles.Select(role => role.Name)]);
+        var marked = AccessRecord.Read(roles).Marks.ToLookup(mark => mark.IsRole, mark => mark.Name);
+        await ReadRolesAsync([.. marked[true].Except(roles.Keys)]);
 
         var allUsers = await auth.UserListAsync(new(), Options(cancellationToken));
-        foreach (var name in spec.Users.Select(user => user.Name).Append(AuthSpec.Root).Intersect(allUsers.Users))
+        foreach (var name in spec.Users.Select(user => user.Name).Append(AuthSpec.Root).Concat(marked[false]).Intersect(allUsers.Users))
         {
             var user = await auth.UserGetAsync(new() { Name = name }, Options(cancellationToken));
             var password = PasswordState.Matches;
@@ -56,6 +57,15 @@ public sealed class AccessClient(CallInvoker invoker, IReadOnlyDictionary<string
         }
 
         return new AccessState(isEnabled, roles, users);
+
+        async Task ReadRolesAsync(string[] names)
+        {
+            foreach (var name in names.Intersect(allRoles.Roles))
+            {
+                var role = await auth.RoleGetAsync(new() { Role = name }, Options(cancellationToken));
+                roles[name] = [.. role.Perm.Select(one => new KeyGrant((KeyAccess)one.PermType, one.Key.Memory, one.RangeEnd.Memory))];
+            }
+        }
     }
 
     public Task ApplyAsync(AccessChange change, CancellationToken cancellationToken)
@@ -69,6 +79,7 @@ public sealed class AccessClient(CallInvoker invoker, IReadOnlyDictionary<string
                 options).ResponseAsync,
             RevokeKeys(var role, var (_, key, end)) =>
                 auth.RoleRevokePermissionAsync(new() { Role = role, Key = Bytes(key), RangeEnd = Bytes(end) }, options).ResponseAsync,
+            DeleteRole(var role) => auth.RoleDeleteAsync(new() { Role = role }, options).ResponseAsync,
             AddUser(var user) => auth.UserAddAsync(
                 passwords.TryGetValue(user, out var password)
                     ? new() { Name = user, Password = password }
@@ -76,6 +87,8 @@ public sealed class AccessClient(CallInvoker invoker, IReadOnlyDictionary<string
                 options).ResponseAsync,
             DeleteUser(var user) => auth.UserDeleteAsync(new() { Name = user }, options).ResponseAsync,
             SetPassword(var user) => auth.UserChangePasswordAsync(new() { Name = user, Password = passwords[user] }, options).ResponseAsync,
+            DiscardPassword(var user) => auth.UserChangePasswordAsync(
+                new() { Name = user, Password = RandomNumberGenerator.GetHexString(32) }, options).ResponseAsync,
             GrantRole(var user, var role) => auth.UserGrantRoleAsync(new() { User = user, Role = role }, options).ResponseAsync,
             RevokeRole(var user, var role) => auth.UserRevokeRoleAsync(new() { Name = user, Role = role }, options).ResponseAsync,
             SwitchUsers { IsOn: true } => auth.AuthEnableAsync(new(), options).ResponseAsync,

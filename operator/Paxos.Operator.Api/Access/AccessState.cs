@@ -3,7 +3,7 @@ using Paxos.Operator.Api.Resource;
 
 namespace Paxos.Operator.Api.Access;
 
-/// <summary>The current state of root and of the users and roles in the spec. Those that do not exist are omitted.</summary>
+/// <summary>The current state of root and of what the spec or the record names. What does not exist is omitted.</summary>
 public sealed record AccessState(
     bool IsEnabled, IReadOnlyDictionary<string, IReadOnlyList<KeyGrant>> Roles, IReadOnlyDictionary<string, UserState> Users);
 
