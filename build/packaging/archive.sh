@@ -12,7 +12,7 @@ make_archive() {
   mkdir -p "$folder/samples"
   cp -r "$programs"/* "$work/share" "$root/LICENSE" "$root/build/archive/README.md" "$folder/"
   write_notices "${PROGRAM_NAMES[@]}" > "$folder/THIRD-PARTY-NOTICES"
-  cp "$root"/manifests/samples/* "$root/build/deb/node.yaml" "$folder/samples/"
+  cp "$root"/manifests/samples/*.yaml "$root/build/deb/node.yaml" "$folder/samples/"
   copy_compose_file "$folder/samples"
   [[ -z $registry ]] || name_images "$registry" "$folder"/samples/*
   sed "s/^machine=.*/machine=${MACHINE[$platform]}/" "$root/build/archive/install.sh" > "$folder/install.sh"

@@ -54,17 +54,10 @@ internal static partial class Scaling
                 + $"{cluster.Spec.Acceptors.Replicas} and the stack has {acceptors}. Correct spec.acceptors.replicas first.");
         }
 
-        if (services.Any(service => (service.Tls != TlsStage.Off && !cluster.Spec.Tls.IsEnabled)
-            || (service.LabelOf(ServicePlan.AuthLabel) is not null && !cluster.Spec.Auth.Enabled)))
-        {
-            throw CommandFailure.Rejected(
-                $"Scaling with {file} would disable TLS or authentication. Correct spec.tls and spec.auth, or deploy the file first.");
-        }
-
         // Called only to validate the resource for Swarm and print warnings.
         StackFile.Generate(context, file, scaled);
         var access = new StackAccess(cluster.Metadata.Name, options, file);
-        await new StackDeployment(context, scaled, access, new(allowDowntime), timeout).RunAsync(cancellationToken);
+        await new StackDeployment(context, scaled, access, new(allowDowntime) { Scales = true }, timeout).RunAsync(cancellationToken);
         context.Printer.PrintMessage($"Set spec.{role}.replicas to {replicas} in {file}, or the next deployment will revert this change.");
     }
 

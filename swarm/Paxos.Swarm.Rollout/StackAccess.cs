@@ -15,6 +15,8 @@ internal sealed class StackAccess(string stack, AccessOptions options, string fi
 {
     private TlsFolder? folder;
 
+    public string Resource => file;
+
     /// <summary>The TLS folder from the option, else the one in the services' labels if it exists, else the default.</summary>
     public TlsFolder FindFolder(IReadOnlyList<StackService> services)
     {
@@ -23,8 +25,8 @@ internal sealed class StackAccess(string stack, AccessOptions options, string fi
             throw CommandFailure.Usage("--tls-folder must name a folder. It is empty.");
         }
 
-        var labelPaths = services.Select(service => CertificateLabels.Of(service)?.Folder).OfType<string>().ToList();
-        var path = options.Folder ?? labelPaths.Find(Directory.Exists) ?? Path.Combine(Path.GetDirectoryName(file) ?? "", $"{stack}.tls");
+        var path = options.Folder ?? ListLabelled(services).FirstOrDefault(Directory.Exists)
+            ?? Path.Combine(Path.GetDirectoryName(file) ?? "", $"{stack}.tls");
         return folder ??= new TlsFolder(Path.TrimEndingDirectorySeparator(Path.GetFullPath(path)), TimeProvider.System);
     }
 
@@ -32,7 +34,7 @@ internal sealed class StackAccess(string stack, AccessOptions options, string fi
     public TlsFolder OpenFolder(params IReadOnlyList<StackService> services) =>
         FindFolder(services) is var found && (found.Exists || services.All(service => service.Tls == TlsStage.Off))
             ? found
-            : throw TlsRules.DescribeMissingFolder(stack, found.Root);
+            : throw TlsRules.DescribeMissingFolder(stack, found.Root, file, ListLabelled(services).FirstOrDefault());
 
     /// <summary>Null for a node without TLS. Verifies the name localhost, because a certificate may lack a host's new address.</summary>
     public ClientTls? TlsFor(StackService service) =>
@@ -44,4 +46,7 @@ internal sealed class StackAccess(string stack, AccessOptions options, string fi
     public ClientSettings SettingsFor(StackService client) => TlsFor(client) is { } tls
         ? new(tls)
         : new(Credentials: options.Credentials);
+
+    private static IEnumerable<string> ListLabelled(IReadOnlyList<StackService> services) =>
+        services.Select(service => CertificateLabels.Of(service)?.Folder).OfType<string>();
 }

@@ -18,11 +18,15 @@ namespace Paxos.Swarm.Rollout;
 /// Issues the TLS certificates of a cluster on Docker Swarm, and gives them to its services as Swarm secrets. Those cannot be read back, so
 /// the CAs, certificates and keys are kept in a folder on the machine that runs paxosctl (<c>--tls-folder</c>).
 /// </summary>
+/// <param name="services">Those that run. If they have certificates, their folder must exist.</param>
 /// <param name="hosts">The server certificate names them if ports are published.</param>
-internal sealed class StackCertificates(CommandContext context, PaxosCluster cluster, TlsFolder folder, IReadOnlyList<SwarmHost> hosts)
+internal sealed class StackCertificates(
+    CommandContext context, PaxosCluster cluster, StackAccess access, IReadOnlyList<StackService> services, IReadOnlyList<SwarmHost> hosts)
 {
     /// <summary>The server certificate covers at least this many client nodes, because adding a name later restarts every node.</summary>
     private const int ClientNamesMin = 9;
+
+    private readonly TlsFolder folder = access.OpenFolder(services);
 
     private string Name => cluster.Metadata.Name;
 
@@ -56,7 +60,10 @@ internal sealed class StackCertificates(CommandContext context, PaxosCluster clu
         var issued = folder.FindMissing(BuildRequest(stack)).Concat(renews ? folder.Pairs : []).DistinctBy(pair => pair.Stem).ToList();
         var unwritten = issued.SelectMany(pair => new[] { pair.CertificateFile, pair.KeyFile }).ToHashSet();
         var secured = Secure(running.Count > 0 ? AddInitialRoot(stack, running, creates: false) : stack, stage, unwritten);
-        return new(folder.Root, ReadCredentials(), [.. issued.Select(pair => Path.GetFileName(pair.Stem))], secured);
+        return new(folder.Root, ReadCredentials(), [.. issued.Select(pair => Path.GetFileName(pair.Stem))], secured)
+        {
+            Resource = access.Resource,
+        };
     }
 
     /// <summary>Creates the CAs and certificates that are missing from the TLS folder.</summary>
@@ -65,6 +72,16 @@ internal sealed class StackCertificates(CommandContext context, PaxosCluster clu
     public void Ensure(StackPlan stack, bool renews, bool readsArchive = false)
     {
         var isNew = !folder.Exists;
+        try
+        {
+            SecretFile.CreateFolder(folder.Root);
+        }
+        catch (Exception exception) when (exception is IOException or UnauthorizedAccessException)
+        {
+            throw CommandFailure.Rejected($"The stack's certificates and passwords need a folder, and '{folder.Root}' cannot be created: "
+                + $"{FileErrorText.FromException(exception)} Name another with --tls-folder.");
+        }
+
         if (isNew && readsArchive && cluster.Spec is { Backup: not null } or { Bootstrap: not null })
         {
             folder.CreateProvisional();
@@ -80,7 +97,14 @@ internal sealed class StackCertificates(CommandContext context, PaxosCluster clu
         {
             folder.Renew(folder.Pairs, Lifetime);
         }
+
+        folder.DescribeDueAuthorities().ToList().ForEach(context.WriteWarning);
     }
+
+    /// <summary>Lets this user's paxosctl find the folder for the stack's published ports.</summary>
+    public void Remember(StackPlan stack) => new KnownStacks(context.Environment.ReadVariable).Add(
+        folder.Root,
+        [.. stack.Services.SelectMany(plan => plan.Ports).Where(port => port.Target == NodeImage.ClientPort).Select(port => port.Published)]);
 
     /// <summary>Returns null if there is no folder.</summary>
     public CredentialsRecord? ReadCredentials()
@@ -143,10 +167,10 @@ internal sealed class StackCertificates(CommandContext context, PaxosCluster clu
             return stack;
         }
 
-        var services = stack.Services.Select(service => service.Roles.Contains(NodeNames.Client)
+        var plans = stack.Services.Select(service => service.Roles.Contains(NodeNames.Client)
             ? service.With(NodeStart.RootVariable, secret.Path) with { Secrets = [.. service.Secrets, secret] }
             : service);
-        return stack with { Services = [.. services] };
+        return stack with { Services = [.. plans] };
     }
 
     private TlsRequest BuildRequest(StackPlan stack)

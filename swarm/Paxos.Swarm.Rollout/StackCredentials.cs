@@ -114,7 +114,7 @@ internal sealed class StackCredentials(
     {
         if (cluster.Spec.Auth.Enabled)
         {
-            var users = new StackUsers(context, cluster.Spec.Auth, access, new StackCalls(context, access, hosts, timeout));
+            var users = new StackUsers(context, cluster, access, new StackCalls(context, access, hosts, timeout));
             users.PreparePasswords();
             await users.ApplyAsync(services, cancellationToken);
         }

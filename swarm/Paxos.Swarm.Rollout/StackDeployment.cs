@@ -15,7 +15,7 @@ namespace Paxos.Swarm.Rollout;
 /// </summary>
 /// <param name="timeout">The longest time to wait for each node.</param>
 internal sealed class StackDeployment(
-    CommandContext context, PaxosCluster cluster, StackAccess access, DeploymentOptions options, TimeSpan timeout)
+    CommandContext context, PaxosCluster resource, StackAccess access, DeploymentOptions options, TimeSpan timeout)
 {
     private readonly DockerCli docker = DockerCli.FromEnvironment(context.Environment);
 
@@ -25,22 +25,28 @@ internal sealed class StackDeployment(
     /// <summary>The file of a recovery from a snapshot.</summary>
     public FileStream? Snapshot { get; init; }
 
-    private string Name => cluster.Metadata.Name;
+    private string Name => resource.Metadata.Name;
 
     /// <summary>Deploys the stack and prints its nodes.</summary>
     /// <exception cref="CommandFailure">The deployment is refused, or the stack is not ready in time.</exception>
     public async Task RunAsync(CancellationToken cancellationToken)
     {
         var records = new StackRecords(docker, Name);
-        var observed = await new StackObserver(context, docker, cluster, access).ReadAsync(records, cancellationToken);
+        var observed = await new StackObserver(context, docker, resource, access).ReadAsync(records, cancellationToken);
+        var planner = new DeploymentPlanner(resource, observed, options);
+        var cluster = planner.Cluster;
+        if (options.Renews && !cluster.Spec.Tls.IsEnabled)
+        {
+            throw CommandFailure.Usage($"'{Name}' has no certificates to renew. To enable TLS, set spec.tls.source to Operator and deploy.");
+        }
+
         if (options.Renews && observed.Services.Count == 0)
         {
             throw StackState.DescribeMissing(Name);
         }
 
-        var planner = new DeploymentPlanner(cluster, observed, options);
         var certificates = planner.NeedsFolder
-            ? new StackCertificates(context, cluster, access.OpenFolder(observed.Services), observed.Hosts.All)
+            ? new StackCertificates(context, cluster, access, observed.Services, observed.Hosts.All)
             : null;
         var plan = planner.Plan(certificates?.Observe(planner.Stack, planner.Stage, planner.Kept, options.Renews), DateTimeOffset.UtcNow);
         if (IsDryRun)
@@ -50,7 +56,7 @@ internal sealed class StackDeployment(
             return;
         }
 
-        var (services, record) = await ActAsync(plan, observed, planner.Kept, certificates, records, cancellationToken);
+        var (services, record) = await ActAsync(plan, observed, planner, certificates, records, cancellationToken);
         if (certificates is not null)
         {
             await StackCertificates.RemoveUnusedAsync(context, docker, Name, cancellationToken);
@@ -60,7 +66,7 @@ internal sealed class StackDeployment(
         if (!await new StackCredentials(context, docker, cluster, access, observed.Hosts, timeout).SettleAsync(services, cancellationToken))
         {
             // No application can connect before that, so it loses nothing by the downtime.
-            await new StackDeployment(context, cluster, access, new(AllowsDowntime: true), timeout).RunAsync(cancellationToken);
+            await new StackDeployment(context, resource, access, new(AllowsDowntime: true), timeout).RunAsync(cancellationToken);
             return;
         }
 
@@ -68,26 +74,28 @@ internal sealed class StackDeployment(
         {
             // A plain deployment takes the restore source off the learners. Otherwise the owner's next one would restart them.
             var plain = new DeploymentOptions(AllowsDowntime: !SnapshotStart.CanRollLearners(plan.Stack));
-            await new StackDeployment(context, cluster, access, plain, timeout).RunAsync(cancellationToken);
+            await new StackDeployment(context, resource, access, plain, timeout).RunAsync(cancellationToken);
             return;
         }
 
-        await new StackReadiness(context, docker, Name, access).PrintAsync(services, observed.Hosts, cancellationToken);
+        await new StackReadiness(context, docker, Name, access).PrintAsync(
+            services, observed.Hosts, new FirstSteps(context, cluster, access, observed.Hosts), cancellationToken);
     }
 
     private async Task<(IReadOnlyList<StackService> Services, StackRecord Record)> ActAsync(
         DeploymentPlan plan,
         StackObservation observed,
-        IReadOnlyList<StackService> services,
+        DeploymentPlanner planner,
         StackCertificates? certificates,
         StackRecords records,
         CancellationToken cancellationToken)
     {
         var (stack, record, _) = plan;
+        var (cluster, services) = (planner.Cluster, planner.Kept);
         var image = await ResolveImageAsync(stack.Services[0].Image, services, observed.Hosts, cancellationToken);
         var changes = new StackServices(context, docker, access, observed, options.AllowsDowntime, timeout);
         var calls = new StackCalls(context, access, observed.Hosts, timeout);
-        var users = new StackUsers(context, cluster.Spec.Auth, access, calls);
+        var users = new StackUsers(context, cluster, access, calls);
         foreach (var step in plan.Steps)
         {
             switch (step)
@@ -100,22 +108,24 @@ internal sealed class StackDeployment(
                     await docker.RunAsync(["node", "update", .. additions, host.Id], cancellationToken);
                     context.WriteWarning($"labelled the host {host.Name}: {string.Join(", ", labels)}.");
                     break;
-                case WriteFolder:
+                case WriteFolder(var root, _):
                     certificates!.Ensure(stack, options.Renews, readsArchive: true);
                     users.PreparePasswords();
                     stack = certificates.AddInitialRoot(stack, services);
-                    record = record with { Credentials = certificates.ReadCredentials()!.Succeed(record.Credentials) };
+                    certificates.Remember(stack);
+                    record = record with { Credentials = certificates.ReadCredentials()!.Succeed(record.Credentials), Folder = root };
                     break;
                 case RemoveServices:
                     await changes.RemoveAllAsync(Name, cancellationToken);
                     break;
-                case SaveRecord:
+                case SaveRecord(var former):
                     // After an interruption between the two, the folder is known by its digest.
-                    await records.SaveAsync(record, cancellationToken);
+                    await records.SaveAsync(record with { Security = former?.ToText() ?? record.Security }, cancellationToken);
                     certificates?.WriteGeneration(record.Credentials!.Generation);
                     break;
-                case ChangeServices(var stage, _):
+                case ChangeServices(var stage, _, var former):
                     var secured = certificates?.Secure(stack, stage) ?? stack;
+                    secured = former is null ? secured : secured.WhileUsersSwitch(former);
                     services = await changes.ApplyAsync(secured, cluster.Spec.Version, image, cancellationToken);
                     break;
                 case StartFromSnapshot(var stage, _):

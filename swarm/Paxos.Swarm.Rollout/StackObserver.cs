@@ -11,8 +11,15 @@ internal sealed class StackObserver(CommandContext context, DockerCli docker, Pa
 {
     public async Task<StackObservation> ReadAsync(StackRecords records, CancellationToken cancellationToken)
     {
-        var name = cluster.Metadata.Name;
         await docker.CheckManagerAsync(cancellationToken);
+        var observed = await AskSwarmAsync(records, cancellationToken);
+        return observed.Services.Count == 0 ? observed : await AskClusterAsync(observed, cancellationToken);
+    }
+
+    /// <summary>What the swarm alone says. The caller has checked that this host is a manager.</summary>
+    public async Task<StackObservation> AskSwarmAsync(StackRecords records, CancellationToken cancellationToken)
+    {
+        var name = cluster.Metadata.Name;
         var services = await StackState.ReadAsync(docker, name, cancellationToken);
         var hosts = await SwarmHosts.ReadAsync(docker, cancellationToken);
         var network = $"{name}_{ComposeFile.Network}";
@@ -26,7 +33,10 @@ internal sealed class StackObserver(CommandContext context, DockerCli docker, Pa
             Secrets = await ListAsync("secret", cancellationToken),
             LocalVolumes = await ListAsync("volume", cancellationToken),
         };
-        return services.Count == 0 ? observed : await AskClusterAsync(observed, cancellationToken);
+        return services.Count > 0 || observed.FindVolume(name) is not { } volume ? observed : observed with
+        {
+            VolumeLabels = await docker.ReadJsonAsync(cancellationToken, "volume", "inspect", volume, "--format", "{{json .Labels}}"),
+        };
     }
 
     private async Task<StackObservation> AskClusterAsync(StackObservation observed, CancellationToken cancellationToken)
@@ -34,7 +44,7 @@ internal sealed class StackObserver(CommandContext context, DockerCli docker, Pa
         using var members = new StackMembers(context, observed.Services, observed.Hosts, access);
         var plain = new Dictionary<string, int>(StringComparer.Ordinal);
         foreach (var client in observed.Services.Where(it => it.Roles.Contains(NodeNames.Client) && it.Task.Runs
-            && it.Tls is TlsStage.Moving or TlsStage.Optional && ServiceTls.StageOf(cluster.Spec.Tls) == TlsStage.Required))
+            && it.Tls is TlsStage.Moving or TlsStage.Optional && cluster.Spec.Tls.Clients == ClientTls.Required))
         {
             if ((int?)(await members.ReadStatusAsync(client.Node, cancellationToken))?["tls"]?["plainConnections"]?["client"] is { } count)
             {

@@ -1,12 +1,10 @@
 using System.Diagnostics;
 using System.Text;
-using Paxos.Cli.CommandLine;
 using Paxos.Cli.Commands;
 using Paxos.Cli.Connections;
 using Paxos.Cli.Failures;
 using Paxos.Cli.Output;
 using Paxos.Cli.Streams;
-using Paxos.Cli.Tls;
 using Paxos.Operator.Api.Nodes;
 using Paxos.Swarm.Rollout.Docker;
 using Paxos.Swarm.Rollout.Planning;
@@ -84,7 +82,8 @@ internal sealed class StackReadiness(CommandContext context, DockerCli docker, s
     }
 
     /// <exception cref="CommandFailure">A node has no host.</exception>
-    public async Task PrintAsync(IReadOnlyList<StackService> services, SwarmHosts hosts, CancellationToken cancellationToken)
+    public async Task PrintAsync(
+        IReadOnlyList<StackService> services, SwarmHosts hosts, FirstSteps steps, CancellationToken cancellationToken)
     {
         await new StackStatus(context, docker, stack, access).PrintReadyAsync(services, hosts, cancellationToken);
         if (services.Where(service => !service.Task.Runs).Select(service => service.Node).ToArray() is [_, ..] stranded)
@@ -93,15 +92,7 @@ internal sealed class StackReadiness(CommandContext context, DockerCli docker, s
                 + $"{string.Join(", ", stranded)}. Bring the host back, or name another and deploy again.");
         }
 
-        var hints = services.FirstOrDefault(service => service.Ports.ContainsKey(NodeImage.ClientPort)) is { } client
-            ? FormatUsageHints(client, hosts)
-            : $"Try:\n  {ShellCommands.Program} --endpoints {Endpoint.StackScheme}{stack} nodes";
-        context.Printer.PrintMessage(
-            $"""
-            {hints}
-              {ShellCommands.Program} swarm status --stack {stack}
-              docker stack rm {stack}            # the data stays in volumes
-            """);
+        context.Printer.PrintMessage(steps.Describe(services));
     }
 
     private static bool HasWebPort(StackService service) => service.Ports.ContainsKey(NodeImage.WebPort);
@@ -116,26 +107,6 @@ internal sealed class StackReadiness(CommandContext context, DockerCli docker, s
             throw CommandFailure.Rejected($"The stack runs, but serves nothing. {learner.Node} is not ready: "
                 + SettingFields.Translate(PrintableText.FromText(reason), new()));
         }
-    }
-
-    private string FormatUsageHints(StackService client, SwarmHosts hosts)
-    {
-        var port = client.Ports[NodeImage.ClientPort];
-        if (client.Tls == TlsStage.Off)
-        {
-            return ShellCommands.FirstSteps(port);
-        }
-
-        var folder = access.OpenFolder(client);
-        var root = folder.User(TlsFolder.RootUser);
-        return $"""
-            The web UI asks for the user paxos and the password in {Quote(folder.WebPasswordFile)}.
-            Try:
-              {ShellCommands.Program} --endpoints {new Endpoint(hosts.AddressOf(client.Task.Host), port)} put colour blue \
-                --cacert {Quote(folder.ClientsAuthority.TrustFile)} --cert {Quote(root.CertificateFile)} --key {Quote(root.KeyFile)}
-            """;
-
-        static string Quote(string path) => ShellWord.Quote(new[] { path, Path.GetRelativePath(".", path) }.MinBy(one => one.Length)!);
     }
 
     private async Task<(ClusterHealth Health, List<(StackService Service, string Reason)> Reasons)> FindUnreadyAsync(

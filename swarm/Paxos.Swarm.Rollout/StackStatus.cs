@@ -88,13 +88,22 @@ internal sealed class StackStatus(CommandContext context, DockerCli docker, stri
             context.Printer.PrintMessage(ReplicaDescription.Describe(replica));
         }
 
+        // Later nodes say so in their summary, and know of users that were switched on by hand.
+        if (services.All(service => service.IsOpen)
+            && (members.Service is null || !services.Any(it => VersionSettings.HasClosedClusters(it.LabelOf(ClusterLabels.Version) ?? ""))))
+        {
+            context.Printer.PrintMessage("The stack is open: its resource gives it no users.");
+        }
+
         if (earliest is not null)
         {
             context.Printer.PrintMessage($"TLS: {stage}. The certificates are valid until {earliest.End:u}.");
             if (earliest.Due < DateTimeOffset.UtcNow)
             {
-                context.WriteWarning(
-                    $"the certificates have been due for renewal since {earliest.Due:u}. Renew them: paxosctl swarm renew -f FILE");
+                var advice = earliest.EndWithAuthorities
+                    ? $"They end with their CAs. For the steps that replace those: paxosctl tls show {ShellWord.Quote(earliest.Folder)}"
+                    : "Renew them: paxosctl swarm renew -f FILE";
+                context.WriteWarning($"the certificates have been due for renewal since {earliest.Due:u}. {advice}");
             }
         }
     }

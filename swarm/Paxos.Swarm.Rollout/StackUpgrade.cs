@@ -59,7 +59,7 @@ internal sealed class StackUpgrade(CommandContext context, DockerCli docker, str
         if (ImageName.Tag(image) is { } version)
         {
             var label = $"{ClusterLabels.Version}={version}";
-            var settings = VersionSettings.Change(version, service.Variables);
+            var settings = VersionSettings.Change(version, service.Variables, service.IsOpen);
             options.AddRange("--label-add", label, "--container-label-add", label);
             options.AddRange(settings.Added.SelectMany(variable => new[] { "--env-add", variable }));
             options.AddRange(settings.Removed.SelectMany(variable => new[] { "--env-rm", variable }));

@@ -3,6 +3,7 @@ using System.Text;
 using Paxos.Cli.Commands;
 using Paxos.Cli.Connections;
 using Paxos.Cli.Failures;
+using Paxos.Cli.Output;
 using Paxos.Cli.Security;
 using Paxos.Operator.Api.Access;
 using Paxos.Operator.Api.Resource;
@@ -11,7 +12,7 @@ using Paxos.Swarm.Rollout.Docker;
 namespace Paxos.Swarm.Rollout;
 
 /// <summary>Reconciles a stack's users and roles with the resource, authenticating with root's certificate.</summary>
-internal sealed class StackUsers(CommandContext context, AuthSpec auth, StackAccess access, StackCalls calls)
+internal sealed class StackUsers(CommandContext context, PaxosCluster cluster, StackAccess access, StackCalls calls)
 {
     public const string RootFile = "root-password";
     public const string Folder = "passwords";
@@ -19,6 +20,7 @@ internal sealed class StackUsers(CommandContext context, AuthSpec auth, StackAcc
     /// <summary>bcrypt ignores bytes beyond this length, so nodes reject longer passwords.</summary>
     private const int PasswordBytesMax = 72;
 
+    private readonly AuthSpec auth = cluster.Spec.Auth;
     private readonly Dictionary<string, string> passwords = new(StringComparer.Ordinal);
 
     /// <summary>Reads the passwords, which are files because Swarm's secrets cannot be read. A missing one is generated.</summary>
@@ -36,8 +38,7 @@ internal sealed class StackUsers(CommandContext context, AuthSpec auth, StackAcc
             passwords[user] = ReadOrCreatePassword(context, user, file);
         }
 
-        // If an older resource adds such a user again, its former password must not work.
-        auth.AbsentUsers.Select(user => Path.Combine(folder, Folder, $"user_{user.Name}")).Where(File.Exists).ToList().ForEach(File.Delete);
+        auth.AbsentUsers.Select(user => user.Name).ToList().ForEach(DeleteFiles);
     }
 
     /// <exception cref="CommandFailure">A change is rejected, or the cluster does not become available in time.</exception>
@@ -56,11 +57,29 @@ internal sealed class StackUsers(CommandContext context, AuthSpec auth, StackAcc
         async Task<bool> ChangeAsync(EndpointChannel channel, Action<string> print, string[] justSet)
         {
             var client = new AccessClient(channel.Invoker, passwords) { JustSet = justSet };
-            var changes = AccessChange.Between(await client.ReadAsync(auth, cancellationToken), auth);
+            var state = await client.ReadAsync(auth, cancellationToken);
+            var changes = AccessChange.Between(state, auth, cluster.Metadata.Name);
             foreach (var change in changes)
             {
-                print($"Users: {change.Text}.");
+                if (!change.IsBookkeeping)
+                {
+                    print($"Users: {PrintableText.FromText(change.Text)}.");
+                }
+
+                if (((change as DeleteUser)?.User ?? (change as DiscardPassword)?.User) is { } ended
+                    && auth.PresentUsers.All(user => user.Name != ended))
+                {
+                    DeleteFiles(ended);
+                }
+
                 await client.ApplyAsync(change, cancellationToken);
+            }
+
+            var others = new AccessOwnership(state, auth, cluster.Metadata.Name).UsersOfOthers.Select(mark => mark.Name).Distinct().ToList();
+            if (auth.Enabled && justSet.Length == 0 && others.Count > 0)
+            {
+                print($"Users: another resource created {PrintableText.FromText(string.Join(", ", others))}, who keep their access. List "
+                    + "them in spec.auth.users to take them over, or with ensure: Absent to delete them.");
             }
 
             // Setting a password has no effect on a user who was created without one. A second pass, with those users in justSet, detects
@@ -76,7 +95,7 @@ internal sealed class StackUsers(CommandContext context, AuthSpec auth, StackAcc
         (AuthSpec.Root, Path.Combine(folder, RootFile)),
         .. from user in auth.PresentUsers
            where user.HasPassword
-           let file = user.PasswordSecret is { } secret ? $"{secret.Name}.{secret.Key}" : $"user_{user.Name}"
+           let file = user.PasswordSecret is { } secret ? $"{secret.Name}.{secret.Key}" : GeneratedFileOf(user.Name)
            select (user.Name, Path.Combine(folder, Folder, file)),
     ];
 
@@ -94,5 +113,15 @@ internal sealed class StackUsers(CommandContext context, AuthSpec auth, StackAcc
         return bytes is > 0 and <= PasswordBytesMax ? password : throw CommandFailure.Usage(
             $"The password of {user} must have 1 to {PasswordBytesMax} bytes. '{path}' has {bytes}. Correct it, or remove it to get a "
             + "random one.");
+    }
+
+    private static string GeneratedFileOf(string user) => $"user_{user}";
+
+    // If an older resource adds the user again, its former password must not work. The name may come from the store, so it is not a path.
+    private void DeleteFiles(string user)
+    {
+        var folder = access.OpenFolder();
+        string[] files = [Path.Combine(folder.Root, Folder, GeneratedFileOf(user)), folder.User(user).CertificateFile, folder.User(user).KeyFile];
+        files.Where(file => !user.Contains('/') && File.Exists(file)).ToList().ForEach(File.Delete);
     }
 }

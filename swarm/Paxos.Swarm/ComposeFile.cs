@@ -156,7 +156,7 @@ internal static class ComposeFile
     private static JsonObject Volume(ServicePlan service) => new()
     {
         ["driver"] = "local",
-        ["labels"] = Escaped(ServicePlan.IdentityLabels(service.Cluster, service.Role, service.Name)),
+        ["labels"] = Escaped(service.VolumeLabels),
     };
 
     private static string Seconds(TimeSpan time) => $"{time.TotalSeconds}s";

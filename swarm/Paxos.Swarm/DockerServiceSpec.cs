@@ -51,7 +51,7 @@ internal static class DockerServiceSpec
         ["Labels"] = Labels(service.Cluster, service.Labels),
         ["Args"] = new JsonArray("--name", service.Name),
         ["Hostname"] = service.Name,
-        ["Env"] = service.Environment.Select(variable => $"{variable.Key}={variable.Value}").ToJsonArray(),
+        ["Env"] = service.Environment.Select(variable => $"{variable.Key}={variable.Value}").Order(StringComparer.Ordinal).ToJsonArray(),
         ["ReadOnly"] = true,
         ["Mounts"] = service.HasDisk ? new JsonArray(Mount(service)) : [],
         ["Secrets"] = new JsonArray([.. service.Secrets.Select(Secret)]),
@@ -74,7 +74,7 @@ internal static class DockerServiceSpec
         ["Target"] = NodeImage.DataFolder,
         ["VolumeOptions"] = new JsonObject
         {
-            ["Labels"] = Labels(service.Cluster, ServicePlan.IdentityLabels(service.Cluster, service.Role, service.Name)),
+            ["Labels"] = Labels(service.Cluster, service.VolumeLabels),
             ["DriverConfig"] = new JsonObject { ["Name"] = "local" },
         },
     };

@@ -17,10 +17,15 @@ internal static class KeptSettings
     /// <summary>The variable with the seeds: the acceptors that a starting node contacts first.</summary>
     private const string Seeds = "PAXOS_ACCEPTORS";
 
-    /// <summary>Returns the desired service with the running one's volume, join-only setting and list of acceptors.</summary>
+    /// <summary>Returns the desired service with the running one's volume and its labels, join-only setting and list of acceptors.</summary>
     /// <param name="running">The service's <c>Spec</c> as <c>docker service inspect</c> shows it.</param>
     public static ServicePlan Keep(this ServicePlan desired, JsonNode running)
     {
+        var labels = MountOf(running)?["VolumeOptions"]?["Labels"];
+        desired = desired with
+        {
+            VolumeMarks = StackMarks.Names.Where(name => labels?[name] is not null).ToDictionary(name => name, name => (string)labels![name]!),
+        };
         if (desired.Role == NodeNames.Acceptor)
         {
             desired = desired.OnVolume(VolumeOf(running, desired.Cluster));
@@ -76,8 +81,10 @@ internal static class KeptSettings
     private static string? VolumeOf(JsonNode spec, string cluster) =>
         SourceOf(spec)?.Split('_') is [var stack, var volume] && stack == cluster ? volume : null;
 
-    private static string? SourceOf(JsonNode spec) =>
-        (string?)ListOf(spec, "Mounts").FirstOrDefault(mount => (string?)mount!["Target"] == NodeImage.DataFolder)?["Source"];
+    private static string? SourceOf(JsonNode spec) => (string?)MountOf(spec)?["Source"];
+
+    private static JsonNode? MountOf(JsonNode spec) =>
+        ListOf(spec, "Mounts").FirstOrDefault(mount => (string?)mount!["Target"] == NodeImage.DataFolder);
 
     private static JsonArray ListOf(JsonNode spec, string field) => spec["TaskTemplate"]?["ContainerSpec"]?[field]?.AsArray() ?? [];
 }

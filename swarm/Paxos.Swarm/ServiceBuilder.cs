@@ -15,6 +15,7 @@ internal static class ServiceBuilder
         var roleSpec = NodeNames.SpecOf(cluster.Spec, role);
         var name = NodeNames.NameOf(role, number);
         var roles = NodeNames.RolesOf(spec.Layout, role);
+        var marks = StackMarks.Of(cluster);
         var service = new ServicePlan
         {
             Cluster = cluster.Metadata.Name,
@@ -29,8 +30,9 @@ internal static class ServiceBuilder
             {
                 (ServicePlan.AuthLabel, spec.Auth.Enabled ? "enabled" : null),
                 (ServicePlan.QuotasLabel, spec.Quotas.Count > 0 ? "enabled" : null),
-                (ClusterDefaults.Mark, cluster.Status.Defaults == ClusterDefaults.Fixed ? null : cluster.Status.Defaults),
-            }.Where(label => label.Value is not null).ToDictionary(label => label.Name, label => label.Value!),
+            }.Where(label => label.Value is not null).Select(label => KeyValuePair.Create(label.Name, label.Value!))
+                .Concat(marks).ToDictionary(),
+            VolumeMarks = marks,
             // ClientFrom is the first of the consecutive published client ports.
             Ports = Ports(spec.Publish, webPort, roles.Contains(NodeNames.Client) ? spec.Publish.ClientFrom + number - 1 : null),
             EndpointMode = spec.Publish.EndpointMode == EndpointMode.DnsRoundRobin ? "dnsrr" : "vip",

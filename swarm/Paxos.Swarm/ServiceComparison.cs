@@ -50,12 +50,16 @@ internal static class ServiceComparison
     {
         var expected = Flatten(DockerServiceSpec.FromPlan(desired));
         var actual = Flatten(running);
+
+        // An upgrade that adds a variable shuffles them. Any deployment sorts them again, which Swarm takes for a new container.
+        var variables = running["TaskTemplate"]?["ContainerSpec"]?["Env"]?.AsArray().Select(text => (string)text!).ToList() ?? [];
+        var isShuffled = !variables.SequenceEqual(variables.Order(StringComparer.Ordinal));
         return
         [
             .. expected.Keys.Union(actual.Keys)
                 .Where(field => expected.GetValueOrDefault(field) != actual.GetValueOrDefault(field))
                 .Order(StringComparer.Ordinal)
-                .Select(field => new ServiceDifference(ToDisplayName(field), Restarts(field)))
+                .Select(field => new ServiceDifference(ToDisplayName(field), isShuffled || Restarts(field)))
                 .Distinct(),
         ];
     }

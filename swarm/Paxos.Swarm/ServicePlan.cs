@@ -72,6 +72,11 @@ internal sealed record ServicePlan
     /// <summary>Labels on the service only, not on its container, so that changing them restarts nothing.</summary>
     public required IReadOnlyDictionary<string, string> ServiceLabels { get; init; }
 
+    /// <summary>The <see cref="StackMarks"/> for a new volume. Docker leaves the labels of an existing one as they are.</summary>
+    public required IReadOnlyDictionary<string, string> VolumeMarks { get; init; }
+
+    public IReadOnlyDictionary<string, string> VolumeLabels => ClusterLabels.Merge(IdentityLabels(Cluster, Role, Name), VolumeMarks);
+
     public IReadOnlyList<ServiceSecret> Secrets { get; init; } = [];
 
     public required IReadOnlyList<PublishedPort> Ports { get; init; }

@@ -107,6 +107,11 @@ internal sealed class SwarmRules(PaxosCluster cluster)
         RefuseIfSet("spec.clients.service.port", spec.Clients.Service.Port, "there is no Service; spec.publish.clientFrom sets the port");
         RefuseIfSet("spec.networkPolicy.clientsFrom", spec.NetworkPolicy.ClientsFrom,
             "there are no network policies; omit spec.publish.clientFrom, and attach applications to the stack's network");
+        foreach (var user in spec.Auth.Users)
+        {
+            WarnIfSet("spec.auth.users.namespace", user.Namespace, $"there are no namespaces; the TLS folder has the files of {user.Name}");
+        }
+
         RefuseIfSet("spec.preferredLeaders", spec.PreferredLeaders.FirstOrDefault(name => char.IsAsciiDigit(name[^2])),
             "a replaced node keeps its name, so there are no successors");
     }
@@ -132,7 +137,7 @@ internal sealed class SwarmRules(PaxosCluster cluster)
 
     private void CheckSecurity(ClusterSpec spec)
     {
-        if (spec.Tls.Source is not (TlsSource.None or TlsSource.Operator))
+        if (spec.Tls.Source is not (null or TlsSource.None or TlsSource.Operator))
         {
             findings.AddError("swarm-tls", "spec.tls.source",
                 "spec.tls.source must be None or Operator for Swarm, which has neither cert-manager nor secrets that can be read. It is "

@@ -6,6 +6,9 @@ namespace Paxos.Swarm;
 /// <summary>Adapts a node's settings to its version, because a node refuses to start with a setting that it does not know.</summary>
 internal static class VersionSettings
 {
+    public static readonly string InsecureVariable = NodeImage.VariableOf(NodeSettings.Insecure);
+    public static readonly string PublicPagesVariable = NodeImage.VariableOf("public-pages");
+
     /// <summary>A version that knows every setting.</summary>
     private const string Newest = "999999.0.0";
 
@@ -16,10 +19,16 @@ internal static class VersionSettings
     /// <summary>The changes to a node's variables that another version needs. Added variables get the resource's defaults.</summary>
     /// <param name="version">The node's next version.</param>
     /// <param name="variables">The names of the variables that the node has.</param>
+    /// <param name="isOpen">Whether the node has no TLS, or its stack no users.</param>
     public static (IReadOnlyList<string> Added, IReadOnlyList<string> Removed) Change(
-        string version, IReadOnlyCollection<string> variables)
+        string version, IReadOnlyCollection<string> variables, bool isOpen)
     {
         var supported = DefaultVariables(version);
+        if (isOpen && NodeVersion.IsAtLeast(version, NodeVersion.ClosedClusters))
+        {
+            supported[InsecureVariable] = "true";
+        }
+
         var added = supported.Where(variable => !variables.Contains(variable.Key)).Select(variable => $"{variable.Key}={variable.Value}");
 
         // For a downgrade, remove what only later versions know: the settings with defaults, and then the optional ones.
@@ -27,6 +36,7 @@ internal static class VersionSettings
             .Concat(ChangesAcceptors(version) ? [] : [KeptSettings.JoinOnly, .. OptionalSettings.Select(NodeImage.VariableOf)])
             .Concat(IsAtLeast(version, NodeVersion.PreferredLeaders) ? [] : [NodeImage.VariableOf("preferred-leaders")])
             .Concat(HasModes(version) ? [] : [NodeStart.RootVariable])
+            .Concat(HasClosedClusters(version) ? [] : [InsecureVariable, PublicPagesVariable])
             .Where(variables.Contains);
         return ([.. added], [.. removed]);
     }
@@ -46,6 +56,9 @@ internal static class VersionSettings
 
     /// <summary>Whether stacks of a version have aliases. Earlier ones get none, so that a new paxosctl alone restarts nothing.</summary>
     public static bool HasAliases(string version) => IsAtLeast(version, "0.8.0");
+
+    /// <summary>Whether a version tells closed clusters from open ones. A tag that is not a version number is assumed to.</summary>
+    public static bool HasClosedClusters(string version) => IsAtLeast(version, NodeVersion.ClosedClusters);
 
     private static bool IsAtLeast(string version, string minimum) =>
         !Version.TryParse(version.Split('-')[0], out var numbers) || numbers >= Version.Parse(minimum);

@@ -1,5 +1,6 @@
 using Paxos.Cli.Failures;
 using Paxos.Node.Protos;
+using Paxos.Operator.Api;
 using Paxos.Operator.Api.Nodes;
 using Paxos.Operator.Api.Resource;
 using Paxos.Swarm.Rollout.Docker;
@@ -28,6 +29,18 @@ internal sealed class SimulatedSwarm(NodeLayout layout = NodeLayout.Separate)
     /// <summary>The store that serves; null if none does.</summary>
     public string? Serving => Led is { } store && Running(NodeNames.Learner).Any(plan => StoreIn(plan) == store) ? store : null;
 
+    /// <summary>Whether the store has authentication on.</summary>
+    public bool HasUsers { get; private set; }
+
+    /// <summary>The users that the last deployment has set.</summary>
+    public IReadOnlyList<string> Users { get; private set; } = [];
+
+    /// <summary>The stages of TLS that the nodes are in.</summary>
+    public IReadOnlyList<TlsStage> Stages => [.. plans.Select(plan => ServiceTls.StageOf(DockerServiceSpec.FromPlan(plan))).Distinct()];
+
+    /// <summary>Whether nodes have the setting that lets them run an open cluster.</summary>
+    public bool IsInsecure => plans.Any(plan => plan.Environment.ContainsKey(VersionSettings.InsecureVariable));
+
     /// <summary>The digest of the credentials that work.</summary>
     public string? Credentials => deployed?.Digest;
 
@@ -51,6 +64,20 @@ internal sealed class SimulatedSwarm(NodeLayout layout = NodeLayout.Separate)
 
     public void RemoveStack() => plans = [];
 
+    /// <summary>Replaces the image of every service, as <c>swarm upgrade</c> does.</summary>
+    public void Upgrade(string version) => plans =
+    [
+        .. plans.Zip(Observe().Services, (plan, service) => (Plan: plan, Change: VersionSettings.Change(version, service.Variables, service.IsOpen)))
+            .Select(it => it.Plan with
+            {
+                Image = $"{ImageName.Repository(it.Plan.Image)}:{version}",
+                Labels = new Dictionary<string, string>(it.Plan.Labels) { [ClusterLabels.Version] = version },
+                Environment = it.Plan.Environment.ExceptBy(it.Change.Removed, variable => variable.Key)
+                    .Concat(it.Change.Added.Select(text => text.Split('=', 2)).Select(parts => KeyValuePair.Create(parts[0], parts[1])))
+                    .ToDictionary(),
+            }),
+    ];
+
     /// <summary>A host of a removed stack joins again under its name, with a new disk.</summary>
     public void Reinstall(string host)
     {
@@ -59,8 +86,9 @@ internal sealed class SimulatedSwarm(NodeLayout layout = NodeLayout.Separate)
     }
 
     /// <summary>Returns the folder's new generation.</summary>
+    /// <param name="changesMax">The deployment is interrupted after so many changes of services or users.</param>
     /// <exception cref="CommandFailure">The planner refuses.</exception>
-    public int Deploy(PaxosCluster cluster, DeploymentOptions options, CredentialsRecord folder)
+    public int Deploy(PaxosCluster cluster, DeploymentOptions options, CredentialsRecord folder, int changesMax = int.MaxValue)
     {
         var observed = Observe();
         var planner = new DeploymentPlanner(cluster, observed, options);
@@ -70,10 +98,14 @@ internal sealed class SimulatedSwarm(NodeLayout layout = NodeLayout.Separate)
 
         var difference = new StackDifference(plan.Stack, planner.Kept, Hosts);
         var (led, source) = options.Recovery is null ? (Led, Serving) : (null, null);
-        plans = [.. difference.Stack.Services.Select(service => Secure(service, planner.Stage))];
+        var security = Record.Security;
+        Record = Record with { Security = plan.Steps.OfType<SaveRecord>().Single().Former?.ToText() ?? security };
+        var changes = plan.Steps.Where(step => step is ChangeServices or StartFromSnapshot or SetUsers).ToList();
+        changes.Take(changesMax).ToList().ForEach(step => Take(step, difference.Stack, planner.Cluster.Spec.Auth));
         Settle(led, DiskRules.CanMoveLearners(difference, observed) ? source : null);
-        if (Serving is { } store)
+        if (Serving is { } store && changes.Count <= changesMax)
         {
+            Record = Record with { Security = security };
             Record = Record with { ClusterId = store, Disks = StackRecord.ListDisks(difference.Stack, Hosts) };
         }
 
@@ -107,6 +139,21 @@ internal sealed class SimulatedSwarm(NodeLayout layout = NodeLayout.Separate)
 
     private static ServicePlan Secure(ServicePlan plan, TlsStage stage) =>
         stage == TlsStage.Off ? plan : plan.WithTls(stage, [new(ServiceTls.PeerCertificate, "certificate", File: "")]);
+
+    private void Take(DeploymentStep step, StackPlan stack, AuthSpec auth)
+    {
+        if (step is SetUsers)
+        {
+            // Root calls with its certificate, and the nodes of a closed cluster refuse to switch users off.
+            var mayOpen = IsInsecure || !VersionSettings.HasClosedClusters(plans[0].Labels[ClusterLabels.Version]);
+            Assert.True(auth.Enabled || !HasUsers || (mayOpen && !Stages.Contains(TlsStage.Off)), "The users cannot be switched off.");
+            (HasUsers, Users) = (auth.Enabled, [.. auth.PresentUsers.Select(user => user.Name)]);
+            return;
+        }
+
+        var (stage, former) = step is ChangeServices change ? (change.Stage, change.Former) : (((StartFromSnapshot)step).Stage, null);
+        plans = [.. (former is null ? stack : stack.WhileUsersSwitch(former)).Services.Select(service => Secure(service, stage))];
+    }
 
     private Dictionary<string, string> LabelsOf(string host) => host != HostNames[^1] ? [] :
         Enumerable.Range(1, 9).SelectMany(number => new[] { $"paxos.acceptor{number}", $"paxos.learner{number}" })

@@ -15,8 +15,8 @@ internal sealed record StackCase(string Name)
         ? Path.Combine(Repository.Root, "manifests", "samples", $"{Name}.yaml")
         : Path.Combine(Repository.Root, "tests", "Paxos.Swarm.Tests", "Stacks", Name, "cluster.yaml");
 
-    /// <summary>The stack, from the tests' folder on. That of the documented nodes is the one that people deploy.</summary>
-    public string Stack => Name == "documented" ? "../swarm/stack.yml" : $"Paxos.Swarm.Tests/Stacks/{Name}/stack.yml";
+    /// <summary>The stack, from the tests' folder on. It lacks the certificates, which are random.</summary>
+    public string Stack => $"Paxos.Swarm.Tests/Stacks/{Name}/stack.yml";
 
     /// <summary>The warnings about it, relative to the tests' folder.</summary>
     public string Warnings => $"Paxos.Swarm.Tests/Stacks/{Name}/warnings.txt";

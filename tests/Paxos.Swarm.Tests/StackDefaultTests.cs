@@ -1,3 +1,4 @@
+using Paxos.Cli.Failures;
 using Paxos.Operator.Api.Nodes;
 using Paxos.Operator.Api.Reading;
 using Paxos.Operator.Api.Resource;
@@ -41,6 +42,31 @@ public sealed class StackDefaultTests
         Assert.Equal(Fixed, Describe(Plan(Observe(running, record: null))));
         Assert.Equal(Fixed, Describe(Plan(Observe([], record))));
         Assert.Equal(Fixed, Describe(Plan(Observe([], record: null) with { LocalVolumes = ["orders_acceptor1"] })));
+    }
+
+    // A stack from a generated file has no record.
+    [Theory]
+    [InlineData(null, false)]
+    [InlineData(true, true)]
+    public void The_volumes_of_a_removed_stack_tell_whether_it_was_open(bool? insecure, bool isOpen)
+    {
+        var generated = StackGenerator.Generate(Cluster with { Spec = Cluster.Spec with { Insecure = insecure } });
+        var labels = ComposeFile.ToJson(generated)["volumes"]!["acceptor1"]!["labels"];
+        var observed = Observe([], record: null) with { LocalVolumes = ["orders_acceptor1"], VolumeLabels = labels };
+
+        var planner = new DeploymentPlanner(Cluster, observed, new(AllowsDowntime: false));
+
+        Assert.Equal((Fitted, isOpen), (Describe(planner.Stack), planner.Cluster.Spec.IsOpen));
+    }
+
+    [Fact]
+    public void An_older_record_with_certificates_does_not_tell_whether_TLS_was_on()
+    {
+        var record = new StackRecord { Disks = [new("acceptor1", "n2", "another")], Credentials = new(1, "digest", ["ca"]) };
+
+        var failure = Assert.Throws<CommandFailure>(() => Plan(Observe([], record)));
+
+        Assert.Contains("spec.tls.source", failure.Message, StringComparison.Ordinal);
     }
 
     private static StackPlan Plan(StackObservation observed) => new DeploymentPlanner(Cluster, observed, new(AllowsDowntime: false)).Stack;

@@ -7,11 +7,13 @@ public sealed class VersionSettingsTests
     [InlineData("0.1.0", "0.2.0")]
     [InlineData("0.2.0", "0.1.0")]
     [InlineData("0.1.0", "0.1.1")]
+    [InlineData("0.8.0", "0.9.0")]
+    [InlineData("0.9.0", "0.8.0")]
     public void An_upgraded_node_has_the_variables_that_a_resource_with_that_version_gives(string before, string after)
     {
         var variables = Variables(before);
 
-        var (added, removed) = VersionSettings.Change(after, variables);
+        var (added, removed) = VersionSettings.Change(after, variables, isOpen: true);
 
         Assert.Equal(
             Variables(after).Order(StringComparer.Ordinal),
@@ -27,8 +29,8 @@ public sealed class VersionSettingsTests
             "PAXOS_MAX_REQUEST_BYTES",
         ];
 
-        Assert.Equal(variables, VersionSettings.Change("0.2.0", variables).Removed);
-        Assert.Empty(VersionSettings.Change("0.3.1", variables).Removed);
+        Assert.Equal(variables, VersionSettings.Change("0.2.0", variables, isOpen: false).Removed);
+        Assert.Empty(VersionSettings.Change("0.3.1", variables, isOpen: false).Removed);
     }
 
     [Fact]
@@ -36,14 +38,22 @@ public sealed class VersionSettingsTests
     {
         string[] variables = ["PAXOS_PREFERRED_LEADERS"];
 
-        Assert.Equal(variables, VersionSettings.Change("0.5.0", variables).Removed);
-        Assert.Empty(VersionSettings.Change("0.6.0", variables).Removed);
+        Assert.Equal(variables, VersionSettings.Change("0.5.0", variables, isOpen: false).Removed);
+        Assert.Empty(VersionSettings.Change("0.6.0", variables, isOpen: false).Removed);
+    }
+
+    [Fact]
+    public void An_upgrade_opens_no_closed_stack_and_a_downgrade_takes_its_public_pages()
+    {
+        Assert.DoesNotContain("PAXOS_INSECURE=true", VersionSettings.Change("0.9.0", [], isOpen: false).Added);
+        Assert.Equal(["PAXOS_PUBLIC_PAGES"], VersionSettings.Change("0.8.0", ["PAXOS_PUBLIC_PAGES"], isOpen: false).Removed);
     }
 
     private static string[] Variables(string version)
     {
         var cluster = new StackCase("documented").Read();
-        var stack = StackGenerator.Generate(cluster with { Spec = cluster.Spec with { Version = version } });
+        var spec = cluster.Spec with { Version = version, Page = new() };
+        var stack = StackGenerator.Generate(cluster with { Spec = spec, Status = new() { Defaults = "0.1" } });
         return [.. stack.Services.Single(service => service.Name == "acceptor1").Environment.Keys];
     }
 }

@@ -53,23 +53,22 @@ internal sealed class KnownStacks(Func<string, string?> readVariable)
                select stack.Folder,
         ];
 
-    /// <summary>Returns false if the stack will not be found, as when the user has no home folder that can be written.</summary>
-    public bool TryAdd(string folder, IReadOnlyList<int> ports)
+    /// <summary>Does nothing for a user without a home folder that can be written, who then needs <c>--tls-folder</c>.</summary>
+    public void Add(string folder, IReadOnlyList<int> ports)
     {
         if (file is null || ports.Count == 0 || folder.Contains('\n'))
         {
-            return false;
+            return;
         }
 
         try
         {
             var stacks = Read().Where(stack => stack.Folder != folder).Prepend((Ports: string.Join(',', ports), Folder: folder));
             SecretFile.WriteAll((file, string.Concat(stacks.Take(StacksMax).Select(stack => $"{stack.Ports} {stack.Folder}\n"))));
-            return true;
         }
         catch (Exception exception) when (exception is IOException or UnauthorizedAccessException)
         {
-            return false;
+            // The deployment prints a command with that option instead.
         }
     }
 

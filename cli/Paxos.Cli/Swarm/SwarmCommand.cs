@@ -45,7 +45,7 @@ internal static class SwarmCommand
     // Reads what is needed to connect to the stack's nodes: the TLS folder and the user's credentials.
     private static async Task<AccessOptions> ReadAccessAsync(
         CommandBinder binder, ParseResult parsed, Option<string?> folder, CancellationToken cancellationToken) =>
-        new(parsed.GetValue(folder), await binder.ReadCredentialsAsync(parsed, cancellationToken));
+        new(parsed.GetValue(folder) ?? binder.ReadTlsFolder(parsed), await binder.ReadCredentialsAsync(parsed, cancellationToken));
 
     private static Command Generate(CommandBinder binder)
     {
@@ -65,7 +65,7 @@ internal static class SwarmCommand
             context,
             parsed.GetRequiredValue(file),
             parsed.GetValue(outputFile),
-            parsed.GetValue(folder),
+            parsed.GetValue(folder) ?? binder.ReadTlsFolder(parsed),
             parsed.GetValue(images),
             cancellationToken));
     }
@@ -84,12 +84,6 @@ internal static class SwarmCommand
         {
             var path = parsed.GetRequiredValue(file);
             var cluster = await ResourceFile.ReadAsync(context, path, cancellationToken);
-            if (renews && !cluster.Spec.Tls.IsEnabled)
-            {
-                throw CommandFailure.Usage(
-                    $"{path} has no certificates to renew: spec.tls.source is None. To enable TLS, set it to Operator and deploy.");
-            }
-
             StackFile.Generate(context, path, cluster);
             var access = new StackAccess(cluster.Metadata.Name, await ReadAccessAsync(binder, parsed, folder, cancellationToken), path);
             var options = new DeploymentOptions(parsed.GetValue(allowDowntime)) { Renews = renews };
@@ -227,23 +221,7 @@ internal static class SwarmCommand
             return;
         }
 
-        if (cluster.Spec.Tls.IsEnabled)
-        {
-            var folder = new StackAccess(stack.Cluster, new(tlsFolder), file).OpenFolder();
-            var certificates = new StackCertificates(context, cluster, folder, hosts: []);
-            certificates.Ensure(stack, renews: false);
-
-            // Adds the certificates and the spec's TLS settings to the stack's services.
-            stack = certificates.Secure(certificates.AddInitialRoot(stack, running: []), ServiceTls.StageOf(cluster.Spec.Tls));
-        }
-
-        if (cluster.Spec.Auth.Enabled)
-        {
-            var state = VersionSettings.HasModes(cluster.Spec.Version) ? "admits only root" : "has no authentication";
-            context.WriteWarning($"warning: a stack file cannot create users. A new cluster {state} until you run: paxosctl "
-                + $"swarm deploy -f {file}");
-        }
-
+        stack = await GeneratedStack.CreateAsync(context, cluster, new(stack.Cluster, new(tlsFolder), file), cancellationToken);
         if (outputFile is null)
         {
             context.Printer.Print(ComposeFile.ToJson(stack), output => output.Write(ComposeFile.ToYaml(stack)));

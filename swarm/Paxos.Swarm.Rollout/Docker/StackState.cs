@@ -66,7 +66,14 @@ internal sealed record StackService(
     public TlsStage Tls => ServiceTls.StageOf(Spec);
 
     /// <summary>The URL scheme of the node's web UI.</summary>
-    public string Scheme => Tls == TlsStage.Off ? Uri.UriSchemeHttp : Uri.UriSchemeHttps;
+    public string Scheme => Tls == TlsStage.Off || HasPublicPages ? Uri.UriSchemeHttp : Uri.UriSchemeHttps;
+
+    public bool HasPublicPages => KeptSettings.VariableOf(Spec, VersionSettings.PublicPagesVariable) == "true";
+
+    /// <summary>Whether the resource has switched authentication on.</summary>
+    public bool HasUsers => LabelOf(ServicePlan.AuthLabel) is not null;
+
+    public bool IsOpen => Tls == TlsStage.Off || !HasUsers;
 
     public IEnumerable<string> Secrets =>
         (Spec["TaskTemplate"]!["ContainerSpec"]![nameof(Secrets)]?.AsArray() ?? []).Select(secret => (string)secret!["SecretName"]!);

@@ -1,5 +1,6 @@
 using System.Globalization;
 using Paxos.Cli.Tls;
+using Paxos.Operator.Api;
 using Paxos.Operator.Api.Certificates;
 using Paxos.Swarm.Rollout.Docker;
 
@@ -15,6 +16,9 @@ internal sealed record CertificateLabels(string Folder, string[] Issuers, string
 {
     private const string Prefix = "paxos.dev/tls-";
 
+    /// <summary>Whether a renewal would give them no more time, because they last as long as their CAs.</summary>
+    public bool EndWithAuthorities { get; init; }
+
     public static CertificateLabels Of(TlsFolder folder, string node)
     {
         CertificateFacts[] nodeCertificates = [folder.Node(node).Facts, folder.Server.Facts];
@@ -23,8 +27,11 @@ internal sealed record CertificateLabels(string Folder, string[] Issuers, string
             folder.Root,
             Fingerprints(trusted.Where(authority => nodeCertificates.Any(one => one.Issuer == authority.Subject))),
             Fingerprints(trusted),
-            nodeCertificates.Min(one => one.Validity.At(2 / 3.0)),
-            nodeCertificates.Min(one => one.Validity.NotAfter));
+            nodeCertificates.Min(TlsFolder.RenewalTime),
+            nodeCertificates.Min(one => one.Validity.NotAfter))
+        {
+            EndWithAuthorities = folder.Node(node).EndsWithAuthority && folder.Server.EndsWithAuthority,
+        };
     }
 
     /// <summary>Null for a service without certificates.</summary>
@@ -39,14 +46,18 @@ internal sealed record CertificateLabels(string Folder, string[] Issuers, string
 
     public bool CanTalkTo(CertificateLabels other) => Issuers.All(other.Trusted.Contains) && other.Issuers.All(Trusted.Contains);
 
-    public OrderedDictionary<string, string> ToLabels() => new()
+    public OrderedDictionary<string, string> ToLabels()
     {
-        [$"{Prefix}folder"] = Folder,
-        [$"{Prefix}issuers"] = string.Join(',', Issuers),
-        [$"{Prefix}trusted"] = string.Join(',', Trusted),
-        [$"{Prefix}due"] = $"{Due:u}",
-        [$"{Prefix}end"] = $"{End:u}",
-    };
+        var labels = new OrderedDictionary<string, string>
+        {
+            [$"{Prefix}folder"] = Folder,
+            [$"{Prefix}issuers"] = string.Join(',', Issuers),
+            [$"{Prefix}trusted"] = string.Join(',', Trusted),
+            [$"{Prefix}due"] = $"{Due:u}",
+            [$"{Prefix}end"] = $"{End:u}",
+        };
+        return EndWithAuthorities ? ClusterLabels.Merge(labels, [new($"{Prefix}limit", "ca")]) : labels;
+    }
 
     public static string[] Fingerprints(IEnumerable<CertificateFacts> all) => [.. all.Select(one => one.Fingerprint[..16])];
 
@@ -54,6 +65,9 @@ internal sealed record CertificateLabels(string Folder, string[] Issuers, string
     {
         return ReadTime("due") is { } due && ReadTime("end") is { } end
             ? new(ReadLabel("folder"), ReadLabel("issuers").Split(','), ReadLabel("trusted").Split(','), due, end)
+            {
+                EndWithAuthorities = ReadLabel("limit") == "ca",
+            }
             : null;
 
         string ReadLabel(string name) => labelOf(Prefix + name) ?? "";

@@ -1,3 +1,4 @@
+using Paxos.Operator.Api.Nodes;
 using Paxos.Swarm.Rollout.Docker;
 
 namespace Paxos.Swarm.Rollout.Planning;
@@ -7,6 +8,9 @@ internal sealed record DeploymentOptions(bool AllowsDowntime)
 {
     /// <summary>Whether only the certificates are renewed. Any other change is then refused.</summary>
     public bool Renews { get; init; }
+
+    /// <summary>Whether the owner means to change only a number of nodes. Giving up TLS or users is then refused.</summary>
+    public bool Scales { get; init; }
 
     /// <summary>Where a new cluster on new volumes gets its data; null to keep the cluster.</summary>
     public RecoverySource? Recovery { get; init; }
@@ -25,7 +29,7 @@ internal enum RecoverySource
 
 /// <summary>What a deployment does, in order.</summary>
 /// <param name="Stack">The desired services, without their TLS settings.</param>
-/// <param name="Record">What the swarm records before the first service starts or changes.</param>
+/// <param name="Record">What the swarm records: before the first service starts or changes, and at the end.</param>
 internal sealed record DeploymentPlan(StackPlan Stack, StackRecord Record, IReadOnlyList<DeploymentStep> Steps);
 
 /// <param name="Lines">What the step does, for a person; none if there is nothing to tell.</param>
@@ -44,14 +48,18 @@ internal sealed record WriteFolder(string Root, IReadOnlyList<string> Issued)
 internal sealed record RemoveServices()
     : DeploymentStep("Stop and remove the former nodes. Their volumes, the network and the secrets stay.");
 
-internal sealed record SaveRecord() : DeploymentStep;
+/// <param name="Former">The TLS and users to record instead, because users are still to be switched on or off.</param>
+internal sealed record SaveRecord(SecurityRecord? Former = null) : DeploymentStep;
 
 /// <summary>Brings all services to the desired stack with this stage of TLS, and waits until they are ready.</summary>
-internal sealed record ChangeServices(TlsStage Stage, IReadOnlyList<string> Lines) : DeploymentStep(Lines);
+/// <param name="Former">As in <see cref="SaveRecord"/>, for the labels.</param>
+internal sealed record ChangeServices(TlsStage Stage, IReadOnlyList<string> Lines, SecurityRecord? Former = null) : DeploymentStep(Lines);
 
 /// <summary>Starts a new cluster's services, brings a learner the snapshot, and waits until they are ready.</summary>
 internal sealed record StartFromSnapshot(TlsStage Stage, IReadOnlyList<string> Lines) : DeploymentStep(Lines);
 
-internal sealed record SetUsers() : DeploymentStep("Make the users and roles match spec.auth.");
+internal sealed record SetUsers(bool AreEnabled) : DeploymentStep(AreEnabled
+    ? "Make the users and roles match spec.auth. Those that an earlier file created, and this one does not list, are deleted."
+    : "Disable authentication, so that everybody who reaches a client port can read and write all keys.");
 
 internal sealed record SetQuotas() : DeploymentStep("Make the quotas match spec.quotas.");

@@ -11,17 +11,21 @@ namespace Paxos.Swarm.Rollout.Planning;
 /// </summary>
 internal sealed class DeploymentPlanner
 {
-    private readonly PaxosCluster cluster;
     private readonly StackObservation observed;
     private readonly DeploymentOptions options;
     private readonly StackRecord? known;
 
+    /// <summary>The TLS and users that the store has now; null for a new one.</summary>
+    private readonly SecurityRecord? former;
+
+    /// <exception cref="CommandFailure">The resource is refused for the TLS or the users that the stack has.</exception>
     public DeploymentPlanner(PaxosCluster cluster, StackObservation observed, DeploymentOptions options)
     {
         this.observed = observed;
         this.options = options;
         known = DiskRules.Recall(cluster.Metadata.Name, observed);
-        this.cluster = cluster = StackDefaults.Apply(cluster, observed, known);
+        (Cluster, former) = StackDefaults.Apply(cluster, observed, known);
+        former = options.Recovery is null ? former : null;
 
         // Learners that wait for a snapshot serve nothing before they have all of it.
         known = known?.Snapshot is not null && observed.Health.Serves == Serving.Yes ? known.AsRestored() : known;
@@ -29,11 +33,14 @@ internal sealed class DeploymentPlanner
         // Running nodes keep their web ports and their names, even when other nodes or the version change.
         var webPorts = Kept.Where(service => service.Ports.ContainsKey(NodeImage.WebPort))
             .ToDictionary(service => service.Node, service => service.Ports[NodeImage.WebPort], StringComparer.Ordinal);
-        var stack = StackGenerator.Generate(cluster, webPorts).AdaptTo(observed.LoggingDriver, observed.EngineMajor);
+        var stack = StackGenerator.Generate(Cluster, webPorts).AdaptTo(observed.LoggingDriver, observed.EngineMajor);
         var hasAliases = observed.Services.Any(service => ServiceAlias.IsIn(service.Spec));
         var services = stack.Services.Select(plan => (hasAliases ? plan.WithAlias() : plan) with { Recoveries = Recoveries });
-        Stack = stack with { Services = [.. services.Select(AwaitSnapshot)] };
+        Stack = stack with { Services = [.. services.Select(AwaitSnapshot).Select(KeepSecurityMark)] };
     }
+
+    /// <summary>The resource with what it leaves out.</summary>
+    public PaxosCluster Cluster { get; }
 
     /// <summary>The desired services, without their TLS settings.</summary>
     public StackPlan Stack { get; }
@@ -41,11 +48,22 @@ internal sealed class DeploymentPlanner
     /// <summary>The services that the deployment continues with.</summary>
     public IReadOnlyList<StackService> Kept => options.Recovery is null ? observed.Services : [];
 
-    public bool NeedsFolder => cluster.Spec.Tls.IsEnabled || Kept.Any(service => service.Tls != TlsStage.Off);
+    public bool NeedsFolder => Cluster.Spec.Tls.IsEnabled || DisablesUsers || Kept.Any(service => service.Tls != TlsStage.Off);
 
-    public TlsStage Stage => ServiceTls.StageOf(cluster.Spec.Tls);
+    public TlsStage Stage => ServiceTls.StageOf(Cluster.Spec.Tls);
 
-    private string Name => cluster.Metadata.Name;
+    private string? Security => options.Renews ? known?.Security : Cluster.Security!.Record.ToText();
+
+    private string Name => Cluster.Metadata.Name;
+
+    private bool DisablesUsers => !Cluster.Spec.Auth.Enabled && (former?.Auth.Enabled == true || Kept.Any(service => service.HasUsers));
+
+    // What is recorded until users are switched, so that a revert after an interruption neither locks nor opens the store.
+    private SecurityRecord? Interim => former switch
+    {
+        { Auth.Enabled: false } when Cluster.Spec.Auth.Enabled => former with { Tls = Cluster.Security!.Record.Tls },
+        _ => DisablesUsers ? former : null,
+    };
 
     private int Recoveries => (known?.Recoveries ?? 0) + (options.Recovery is null ? 0 : 1);
 
@@ -58,13 +76,19 @@ internal sealed class DeploymentPlanner
     {
         var difference = new StackDifference(folder?.Secured ?? Stack, Kept, observed.Hosts);
         StackRules.CheckImage(difference);
-        StackRules.CheckSecrets(cluster.Spec, observed);
-        StackRules.CheckNetwork(Stack, observed);
-        StackLayout.Check(cluster, observed);
-        var labels = new PlacementLabels(observed.Hosts, Name).Plan(Stack).Concat(StackLayout.Record(cluster, Stack, observed.Hosts));
-        if (folder is not null && known?.Credentials is { } credentials)
+        if (options.Scales && (DisablesUsers || (Stage == TlsStage.Off && NeedsFolder)))
         {
-            TlsRules.CheckGeneration(Name, folder, credentials);
+            throw CommandFailure.Rejected(
+                "Scaling with this file would disable TLS or authentication. Correct spec.tls and spec.auth, or deploy the file first.");
+        }
+
+        StackRules.CheckSecrets(Cluster.Spec, observed);
+        StackRules.CheckNetwork(Stack, observed);
+        StackLayout.Check(Cluster, observed);
+        var labels = new PlacementLabels(observed.Hosts, Name).Plan(Stack).Concat(StackLayout.Record(Cluster, Stack, observed.Hosts));
+        if (folder is not null)
+        {
+            TlsRules.CheckGeneration(Name, folder, known);
         }
 
         List<DeploymentStep> steps = [.. labels, .. folder is null ? [] : new[] { new WriteFolder(folder.Root, folder.Issued) }];
@@ -89,22 +113,40 @@ internal sealed class DeploymentPlanner
 
         var stack = Stack with { Services = [.. Stack.Services.Select(plan => doubtful.Contains(plan.Name) ? plan.AsJoining() : plan)] };
         var disks = doubtful.Count > 0 ? [] : StackRecord.ListDisks(Stack, observed.Hosts);
-        var record = (known ?? new() { Disks = disks }) with { Defaults = cluster.Status.Defaults };
-        return new(stack, record, [.. steps, new SaveRecord(), .. PlanChange(difference)]);
+        var record = (known ?? new() { Disks = disks }) with { Defaults = Cluster.Status.Defaults, Security = Security };
+        return new(stack, record, [.. steps, new SaveRecord(Interim), .. PlanChange(difference)]);
     }
 
     private ServicePlan AwaitSnapshot(ServicePlan plan) => AwaitedSnapshot is { } file && plan.Roles.Contains(NodeNames.Learner)
         ? plan.With(NodeImage.VariableOf("restore-from"), $"{NodeImage.DataFolder}/{file}")
         : plan;
 
+    // A renewal sets no users, so it records none either.
+    private ServicePlan KeepSecurityMark(ServicePlan plan)
+    {
+        if (!options.Renews)
+        {
+            return plan;
+        }
+
+        var labels = plan.ServiceLabels.Where(label => label.Key != SecurityRecord.Mark).ToDictionary();
+        if (Kept.FirstOrDefault(service => service.Node == plan.Name)?.LabelOf(SecurityRecord.Mark) is { } mark)
+        {
+            labels[SecurityRecord.Mark] = mark;
+        }
+
+        return plan with { ServiceLabels = labels };
+    }
+
     private DeploymentPlan PlanRecovery(RecoverySource source, StackDifference difference, List<DeploymentStep> steps)
     {
-        StackRules.CheckRecovery(cluster.Spec, Stack, observed, source);
+        StackRules.CheckRecovery(Cluster.Spec, Stack, observed, source);
         steps.Add(new Warn($"A new cluster begins on new volumes, without the writes that its source lacks. The former one does not serve "
             + $"here ({observed.Health.Reason}). Make sure that its nodes run nowhere: a majority behind a partition would keep serving."));
         var record = new StackRecord
         {
-            Defaults = cluster.Status.Defaults,
+            Defaults = Cluster.Status.Defaults,
+            Security = Security,
             Disks = StackRecord.ListDisks(Stack, observed.Hosts),
             Recoveries = Recoveries,
             IsRestoring = source == RecoverySource.Snapshot,
@@ -156,51 +198,65 @@ internal sealed class DeploymentPlanner
 
     // A stack that was removed before there were records has left only the label of its layout.
     private IReadOnlyList<string> FindDoubtful(StackDifference difference) =>
-        !VersionSettings.ChangesAcceptors(cluster.Spec.Version) || DiskRules.IsLed(observed) ? []
+        !VersionSettings.ChangesAcceptors(Cluster.Spec.Version) || DiskRules.IsLed(observed) ? []
         : known is not null ? DiskRules.FindDoubtful(difference, known)
-        : observed.Record is null && StackLayout.IsRecordedElsewhere(cluster, Stack, observed.Hosts)
+        : observed.Record is null && StackLayout.IsRecordedElsewhere(Cluster, Stack, observed.Hosts)
             ? DiskRules.FindDoubtful(difference, new() { Disks = [] })
             : [];
 
     private IEnumerable<DeploymentStep> PlanChange(StackDifference difference)
     {
-        var spec = cluster.Spec;
-        var mustMove = ServiceTls.MustMove(Kept.Select(service => service.Tls), Stage);
+        var spec = Cluster.Spec;
+        var stages = Kept.Select(service => service.Tls).ToList();
 
         // The change removes the labels that tell of quotas and users, and may end the TLS that root's certificate needs.
-        if (!options.Renews && spec.Quotas.Count == 0 && HasLabel(ServicePlan.QuotasLabel))
+        if (!options.Renews && spec.Quotas.Count == 0 && Kept.Any(service => service.LabelOf(ServicePlan.QuotasLabel) is not null))
         {
             yield return new SetQuotas();
         }
 
-        // A revoked password must not wait for restarts, which wait for every host.
-        var isUrgent = observed.Health.Serves == Serving.Yes && difference.Restarted.Count > 0 && !mustMove && !options.Renews;
-        if (HasLabel(ServicePlan.AuthLabel) && (!spec.Auth.Enabled || isUrgent))
+        // The nodes of a closed cluster keep authentication on until they run with the setting insecure.
+        var lacksSetting = Kept.Any(service => !service.Variables.Contains(VersionSettings.InsecureVariable));
+        if (DisablesUsers && (Kept.Count == 0 || (lacksSetting && VersionSettings.HasClosedClusters(spec.Version))))
         {
-            yield return new SetUsers();
+            stages = [Stage != TlsStage.Off ? Stage : stages.Count > 0 ? stages.Min() : ServiceTls.StageOf(former!.Tls)];
+            yield return new ChangeServices(stages[0], ["Start every node with the setting insecure."], Interim);
         }
 
+        // A revoked password must not wait for restarts, which wait for every host.
+        var mustMove = ServiceTls.MustMove(stages, Stage);
+        var isUrgent = observed.Health.Serves == Serving.Yes && difference.Restarted.Count > 0 && !mustMove && !options.Renews;
+        if (DisablesUsers || (isUrgent && former?.Auth.Enabled == true))
+        {
+            yield return new SetUsers(spec.Auth.Enabled);
+        }
+
+        var interim = spec.Auth.Enabled ? Interim : null;
         if (mustMove)
         {
             yield return new Warn("TLS: moving between plaintext and TLS. Every node restarts twice, and accepts both in between.");
-            yield return new ChangeServices(TlsStage.Moving, []);
+            yield return new ChangeServices(TlsStage.Moving, [], interim);
         }
 
         const string Upload = "Send the snapshot to a learner. The store serves when it has all of it. Then the learners restart once.";
         yield return options.Recovery == RecoverySource.Snapshot
             ? new StartFromSnapshot(Stage, [.. Describe(difference), Upload])
-            : new ChangeServices(Stage, [.. Describe(difference)]);
+            : new ChangeServices(Stage, [.. Describe(difference)], interim);
         if (!options.Renews && spec.Auth.Enabled)
         {
-            yield return new SetUsers();
+            yield return new SetUsers(AreEnabled: true);
+        }
+
+        if (!options.Renews && interim is not null)
+        {
+            // Only the labels change, which now say that the users are on.
+            yield return new ChangeServices(Stage, []);
         }
 
         if (!options.Renews && spec.Quotas.Count > 0)
         {
             yield return new SetQuotas();
         }
-
-        bool HasLabel(string label) => Kept.Any(service => service.LabelOf(label) is not null);
     }
 
     private IEnumerable<string> Describe(StackDifference difference)

@@ -1,6 +1,7 @@
 using System.Text.Json.Nodes;
 using Paxos.Cli.Failures;
 using Paxos.Node.Protos;
+using Paxos.Operator.Api.Nodes;
 using Paxos.Swarm.Rollout.Docker;
 
 namespace Paxos.Swarm.Rollout.Planning;
@@ -21,6 +22,9 @@ internal sealed record StackObservation(IReadOnlyList<StackService> Services, Sw
     /// <summary>A manager can list only the volumes of its own host.</summary>
     public IReadOnlyList<string> LocalVolumes { get; init; } = [];
 
+    /// <summary>The labels of <see cref="FindVolume"/>, which are read only for a stack without services.</summary>
+    public JsonNode? VolumeLabels { get; init; }
+
     public ClusterHealth Health { get; init; } = new(Serving.Silent, "no node runs");
 
     public LeaderResponse Leader { get; init; } = new(Acceptors: null, CommandFailure.Unreachable("No node runs."));
@@ -30,6 +34,10 @@ internal sealed record StackObservation(IReadOnlyList<StackService> Services, Sw
 
     /// <summary>The applications' plaintext connections at each client node that reported them.</summary>
     public IReadOnlyDictionary<string, int> PlainConnections { get; init; } = new Dictionary<string, int>();
+
+    /// <summary>The volume of an acceptor of the stack on this host; null if there is none.</summary>
+    public string? FindVolume(string stack) =>
+        LocalVolumes.LastOrDefault(volume => volume.StartsWith($"{stack}_{NodeNames.Acceptor}", StringComparison.Ordinal));
 }
 
 internal enum Serving
@@ -54,4 +62,8 @@ internal sealed record LeaderResponse(AcceptorsState? Acceptors, CommandFailure?
 /// <param name="Credentials">Null if the folder does not exist.</param>
 /// <param name="Issued">The names of the certificates that a deployment issues.</param>
 /// <param name="Secured">The desired stack with its TLS settings. Files that are still to be written have a placeholder.</param>
-internal sealed record FolderObservation(string Root, CredentialsRecord? Credentials, IReadOnlyList<string> Issued, StackPlan Secured);
+internal sealed record FolderObservation(string Root, CredentialsRecord? Credentials, IReadOnlyList<string> Issued, StackPlan Secured)
+{
+    /// <summary>The resource's file, for the commands that messages suggest.</summary>
+    public string Resource { get; init; } = "-";
+}

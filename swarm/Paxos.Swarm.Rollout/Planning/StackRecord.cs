@@ -15,6 +15,9 @@ internal sealed record StackRecord
     /// <summary>The defaults that the stack was founded with; null in a record from before 0.9.0.</summary>
     public string? Defaults { get; init; }
 
+    /// <summary>The text of a <see cref="SecurityRecord"/>; null in a record from before 0.9.0.</summary>
+    public string? Security { get; init; }
+
     /// <summary>How often a new cluster has begun on new volumes. Their names have this number.</summary>
     public int Recoveries { get; init; }
 
@@ -28,6 +31,9 @@ internal sealed record StackRecord
     public string? Snapshot { get; init; }
 
     public CredentialsRecord? Credentials { get; init; }
+
+    /// <summary>Where the TLS folder was at the last deployment. Only messages use it, because it may be another machine's path.</summary>
+    public string? Folder { get; init; }
 
     public StackRecord AsRestored() => this with { IsRestoring = false, Snapshot = null };
 

@@ -1,3 +1,4 @@
+using Paxos.Cli.Commands;
 using Paxos.Cli.Failures;
 using Paxos.Cli.Output;
 using Paxos.Operator.Api.Nodes;
@@ -13,16 +14,31 @@ internal static class TlsRules
 
     private const string OverrideHint = "No service was changed. To proceed although applications will fail, pass --allow-downtime.";
 
-    public static CommandFailure DescribeMissingFolder(string stack, string root) => CommandFailure.Rejected(
-        $"The stack '{stack}' has TLS, and its certificates are not in '{root}'. Name their folder with --tls-folder. If it is "
-        + $"lost, create new CAs, which applications must then trust: paxosctl tls create {ShellWord.Quote(root)} "
-        + $"--cluster-name {stack}; then deploy with --allow-downtime.");
+    /// <param name="resource">The resource's file; "-" if it has no name.</param>
+    /// <param name="last">Where the folder was at the last deployment.</param>
+    public static CommandFailure DescribeMissingFolder(string stack, string root, string resource, string? last)
+    {
+        var (program, folder) = (ShellCommands.Program, ShellWord.Quote(root));
+        var whereabouts = last is null || last == root ? "" : $" It was last deployed from '{PrintableText.FromText(last)}'.";
+        return CommandFailure.Rejected($"""
+            The stack '{stack}' has TLS, and its certificates are not in '{root}'.{whereabouts} Nothing was changed.
+            Name their folder with --tls-folder, or copy it there. If it is lost, make a new one. The data stays, all nodes restart at once,
+            and applications need the new CA and passwords:
+              {program} tls create {folder} --cluster-name {stack}
+              {program} swarm deploy -f {(resource == "-" ? "FILE" : ShellWord.Quote(resource))} --tls-folder {folder} --allow-downtime
+            """);
+    }
 
     /// <summary>An edit and an outdated copy both differ from what was deployed. Only the edit has the last generation.</summary>
     /// <exception cref="CommandFailure">The folder is missing, or a copy from before the last change.</exception>
-    public static void CheckGeneration(string stack, FolderObservation folder, CredentialsRecord recorded)
+    public static void CheckGeneration(string stack, FolderObservation folder, StackRecord? known)
     {
-        var found = folder.Credentials ?? throw DescribeMissingFolder(stack, folder.Root);
+        if (known?.Credentials is not { } recorded)
+        {
+            return;
+        }
+
+        var found = folder.Credentials ?? throw DescribeMissingFolder(stack, folder.Root, folder.Resource, known.Folder);
         var isNew = found.Generation == 0 && !found.Authorities.Any(recorded.Authorities.Contains);
         if (found.Generation < recorded.Generation && found.Digest != recorded.Digest && !isNew)
         {

@@ -19,8 +19,8 @@ public sealed class KnownStackTests(SecuredNode node) : IClassFixture<SecuredNod
     [Fact]
     public async Task A_stack_is_called_as_root_although_a_later_one_was_generated_for_its_port()
     {
-        Assert.True(Known.TryAdd(node.Folder.Root, [Port]));
-        Assert.True(Known.TryAdd(CreateFolder("later"), [Port]));
+        Known.Add(node.Folder.Root, [Port]);
+        Known.Add(CreateFolder("later"), [Port]);
 
         var text = await RunAsync($"localhost {Port} --debug --timeout 60s put a 1");
 
@@ -33,7 +33,7 @@ public sealed class KnownStackTests(SecuredNode node) : IClassFixture<SecuredNod
     [InlineData("--insecure-skip-tls-verify")]
     public async Task Who_names_the_trust_gets_no_identity_from_a_stack(string options)
     {
-        Known.TryAdd(node.Folder.Root, [Port]);
+        Known.Add(node.Folder.Root, [Port]);
 
         Assert.Contains("certificate none", await RunAsync($"--endpoints {node.Endpoint} {options} --debug get a"), StringComparison.Ordinal);
     }
@@ -59,7 +59,7 @@ public sealed class KnownStackTests(SecuredNode node) : IClassFixture<SecuredNod
     public void Only_a_stacks_own_ports_on_this_machine_are_asked(string endpoints, bool isAsked)
     {
         var folder = CreateFolder("my orders");
-        Known.TryAdd(folder, [6002, 6003]);
+        Known.Add(folder, [6002, 6003]);
 
         Assert.Equal(isAsked ? [folder] : [], Known.ListFolders(Endpoint.ParseList(endpoints)));
     }
@@ -68,8 +68,8 @@ public sealed class KnownStackTests(SecuredNode node) : IClassFixture<SecuredNod
     public void The_list_is_bounded_and_forgets_folders_that_are_gone()
     {
         var folders = Enumerable.Range(0, 10).Select(number => CreateFolder($"stack{number}")).ToList();
-        folders.ForEach(folder => Known.TryAdd(folder, [6001]));
-        Known.TryAdd(folders[8], [6001]);
+        folders.ForEach(folder => Known.Add(folder, [6001]));
+        Known.Add(folders[8], [6001]);
         Directory.Delete(folders[9], recursive: true);
 
         Assert.Equal(folders[2..9].AsEnumerable().Reverse(), Known.ListFolders(Endpoint.Defaults));

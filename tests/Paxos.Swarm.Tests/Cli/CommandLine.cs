@@ -17,7 +17,12 @@ internal static class CommandLine
             Input = new MemoryStream(Encoding.UTF8.GetBytes(input)),
             Output = output,
             Error = error,
-            ReadVariable = name => name == "PAXOS_DOCKER" ? docker : null,
+            ReadVariable = name => name switch
+            {
+                "PAXOS_DOCKER" => docker ?? "false",
+                "XDG_CONFIG_HOME" => Path.GetDirectoryName(docker),
+                _ => null,
+            },
         };
         var exitCode = await new Paxosctl(environment).RunAsync(arguments, CancellationToken.None);
         return new Outcome(exitCode, output.ToString(), error.ToString());

@@ -34,6 +34,7 @@ internal sealed class FakeDocker : IDisposable
           "node ls") grep -o '"ID":"[^"]*"' nodes | cut -d'"' -f4 ;;
           "node inspect") cat nodes ;;
           "volume ls") [[ ! -e volumes ]] || cat volumes ;;
+          "volume inspect") [[ -e volume-labels ]] && cat volume-labels || echo null ;;
           "network ls") [[ ! -d services && ! -e network-stays ]] || echo paxos_nodes ;;
           "network inspect") cat network ;;
           "config ls") [[ ! -d configs ]] || ls configs ;;
@@ -142,7 +143,7 @@ internal sealed class FakeDocker : IDisposable
     public static PaxosCluster Documented(int clientPort, Func<ClusterSpec, ClusterSpec>? change = null)
     {
         var cluster = new StackCase("documented").Read();
-        var spec = cluster.Spec with { Version = "0.1.0", Publish = new PublishSpec { ClientFrom = clientPort } };
+        var spec = cluster.Spec with { Version = "0.1.0", Publish = new PublishSpec { ClientFrom = clientPort }, Page = new() };
         return cluster with { Spec = change?.Invoke(spec) ?? spec };
     }
 

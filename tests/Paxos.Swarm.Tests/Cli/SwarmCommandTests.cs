@@ -9,7 +9,10 @@ public sealed class SwarmCommandTests : IDisposable
 
     private readonly string folder = Directory.CreateTempSubdirectory("paxos-swarm-").FullName;
 
-    private static string Sample => new StackCase("documented").Resource;
+    // A copy, because the TLS folder is written beside it.
+    public SwarmCommandTests() => File.Copy(new StackCase("documented").Resource, Sample);
+
+    private string Sample => Path.Combine(folder, "documented.yaml");
 
     public void Dispose() => Directory.Delete(folder, recursive: true);
 
@@ -27,7 +30,7 @@ public sealed class SwarmCommandTests : IDisposable
         var (exitCode, output, error) = await RunAsync("swarm", "generate", "-f", Sample);
 
         Assert.Equal(0, exitCode);
-        Assert.Equal(await File.ReadAllTextAsync(Path.Combine(Repository.Root, "swarm", "stack.yml")), output);
+        Assert.Equal(10, YamlJson.Read(output).Single()["services"]!.AsObject().Count);
         Assert.Contains($"paxosctl: {Sample}: {Warning}", error, StringComparison.Ordinal);
     }
 
@@ -41,8 +44,35 @@ public sealed class SwarmCommandTests : IDisposable
 
         Assert.Equal(0, exitCode);
         Assert.Equal($"Wrote {file}. Deploy it: docker stack deploy --compose-file {file} paxos\n", output);
-        Assert.Equal(await File.ReadAllTextAsync(Path.Combine(Repository.Root, "swarm", "stack.yml")), await File.ReadAllTextAsync(file));
-        Assert.Equal([file], Directory.GetFiles(folder));
+        Assert.Equal((await RunAsync("swarm", "generate", "-f", Sample)).Output, await File.ReadAllTextAsync(file));
+        Assert.Equal([Sample, file], Directory.GetFiles(folder).Order(StringComparer.Ordinal));
+    }
+
+    [Fact]
+    public async Task The_default_stack_is_closed_and_its_file_holds_no_secret()
+    {
+        var (_, output, _) = await RunAsync("swarm", "generate", "-f", Sample);
+
+        Assert.All(YamlJson.Read(output).Single()["services"]!.AsObject(), service =>
+        {
+            var variables = service.Value!["environment"]!.AsObject();
+            Assert.Equal(service.Key.StartsWith("client", StringComparison.Ordinal), variables.ContainsKey("PAXOS_INITIAL_ROOT_PASSWORD_FILE"));
+            Assert.True(variables.ContainsKey("PAXOS_PEER_CERT_FILE") && variables.ContainsKey("PAXOS_PUBLIC_PAGES"));
+            Assert.False(variables.ContainsKey("PAXOS_INSECURE") || variables.ContainsKey("PAXOS_ALLOW_PLAIN"));
+        });
+        var password = await File.ReadAllTextAsync(Path.Combine(folder, "paxos.tls", "root-password"));
+        Assert.DoesNotContain(password.Trim(), output, StringComparison.Ordinal);
+        Assert.DoesNotContain("-----BEGIN", output, StringComparison.Ordinal);
+        Assert.Equal("*\n", await File.ReadAllTextAsync(Path.Combine(folder, "paxos.tls", ".gitignore")));
+    }
+
+    [Fact]
+    public async Task A_TLS_folder_that_cannot_be_created_names_the_option()
+    {
+        var (exitCode, output, error) = await RunAsync("--tls-folder", Path.Combine(Sample, "below"), "swarm", "generate", "-f", Sample);
+
+        Assert.Equal((1, ""), (exitCode, output));
+        Assert.Contains("Name another with --tls-folder", error, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -50,7 +80,7 @@ public sealed class SwarmCommandTests : IDisposable
     {
         var input = await File.ReadAllTextAsync(Sample);
 
-        var (exitCode, output, _) = await ReadingAsync(input, "swarm", "generate", "-f", "-", "-o", "json");
+        var (exitCode, output, _) = await ReadingAsync(input, "swarm", "generate", "-f", "-", "-o", "json", "--tls-folder", $"{folder}/tls");
 
         Assert.Equal(0, exitCode);
         using var document = JsonDocument.Parse(output);
@@ -75,12 +105,12 @@ public sealed class SwarmCommandTests : IDisposable
                 "  line 8, column 3: spec has no field 'vresion'. Did you mean 'version'?",
                 "  line 8, column 3: spec.version is missing. It must be at most 63 characters: a version such as 0.1.0 or 1.2.0-rc.1, "
                     + "in quotes.",
-                "  line 50, column 17: The ports from spec.publish.clientFrom must not overlap the web UI ports. The client ports are "
+                "  line 53, column 17: The ports from spec.publish.clientFrom must not overlap the web UI ports. The client ports are "
                     + "6001–6002, and the web UI ports are 6000–6009 (spec.publish.webFrom).",
                 "",
             ],
             error.Split('\n'));
-        Assert.Empty(Directory.GetFiles(folder));
+        Assert.Equal([Sample], Directory.GetFileSystemEntries(folder));
     }
 
     [Fact]

@@ -15,6 +15,8 @@ public sealed class TlsCommandTests : IAsyncLifetime, IDisposable
 
     private static readonly TlsSpec Required = new() { Source = TlsSource.Operator };
 
+    private static readonly TlsSpec Off = new() { Source = TlsSource.None };
+
     private readonly FakeDocker docker = new();
     private FakeClientNode client = null!;
 
@@ -86,7 +88,7 @@ public sealed class TlsCommandTests : IAsyncLifetime, IDisposable
         Assert.False(Folder.Exists);
 
         await RunWithTlsAsync();
-        await AssertRefusedAsync("accepts only TLS and the resource allows only plaintext", "deploy", new());
+        await AssertRefusedAsync("accepts only TLS and the resource allows only plaintext", "deploy", Off);
     }
 
     [Fact]
@@ -94,21 +96,53 @@ public sealed class TlsCommandTests : IAsyncLifetime, IDisposable
     {
         await RunWithTlsAsync();
 
-        await AssertRefusedAsync("would disable TLS or authentication", "scale learners=3 --allow-downtime", new());
+        await AssertRefusedAsync("would disable TLS or authentication", "scale learners=3 --allow-downtime", Off);
     }
 
     [Fact]
     public async Task A_lost_folder_is_not_made_again_and_the_status_does_without()
     {
-        await RunWithTlsAsync(labels => labels with { Due = DateTimeOffset.UnixEpoch });
+        await RunWithTlsAsync(labels => labels with { Due = DateTimeOffset.UnixEpoch, EndWithAuthorities = false });
         Directory.Delete(Folder.Root, recursive: true);
 
         await AssertRefusedAsync("Name their folder with --tls-folder", "deploy --allow-downtime", Required);
+        await AssertRefusedAsync($"tls create {Folder.Root} --cluster-name paxos", "generate", Required);
         var status = await CommandLine.RunAsync(docker.Program, "", "swarm", "status");
 
         Assert.False(Folder.Exists);
         Assert.Contains("TLS: required. The certificates are valid until 2", status.Output, StringComparison.Ordinal);
         Assert.Contains("Renew them: paxosctl swarm renew", status.Error, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task The_status_names_the_CAs_when_a_renewal_would_not_help()
+    {
+        await RunWithTlsAsync(labels => labels with { Due = DateTimeOffset.UnixEpoch });
+
+        var status = await CommandLine.RunAsync(docker.Program, "", "swarm", "status");
+
+        Assert.Equal(3650, (Folder.Server.Facts.Validity.NotAfter - Folder.Server.Facts.Validity.NotBefore).Days);
+        Assert.Contains($"paxosctl tls show {Folder.Root}", status.Error, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task A_file_that_is_generated_beside_an_open_stack_keeps_it_open()
+    {
+        docker.Run(FakeDocker.Documented(client.Port, spec => spec with { Version = "0.8.0" }));
+
+        var outcome = await RunAsync("generate", spec => spec with { Version = "0.9.0" });
+
+        Assert.Contains("PAXOS_INSECURE", outcome.Output, StringComparison.Ordinal);
+        Assert.False(Folder.Exists);
+    }
+
+    [Fact]
+    public async Task A_generated_stack_is_listed_for_its_ports()
+    {
+        await GenerateAsync(Required);
+
+        var known = new KnownStacks(name => name == "XDG_CONFIG_HOME" ? Path.GetDirectoryName(docker.Program) : null);
+        Assert.Equal([Folder.Root], known.ListFolders([new("localhost", client.Port + 1)]));
     }
 
     [Fact]
@@ -172,7 +206,7 @@ public sealed class TlsCommandTests : IAsyncLifetime, IDisposable
             Assert.Equal($"/run/secrets/{mount["target"]}", (string?)service.Value["environment"]![RootVariable]);
             Assert.Equal(Path.Combine(Folder.Root, "root-password"), (string?)stack["secrets"]![(string)mount["source"]!]!["file"]);
         });
-        Assert.Equal(given.Count == 0, VersionSettings.Change(version, [RootVariable]).Removed.Contains(RootVariable));
+        Assert.Equal(given.Count == 0, VersionSettings.Change(version, [RootVariable], isOpen: false).Removed.Contains(RootVariable));
     }
 
     // A renewal lists all that differs, and stops before it calls a node.

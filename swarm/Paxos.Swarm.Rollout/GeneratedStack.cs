@@ -1,0 +1,60 @@
+using Paxos.Cli.Commands;
+using Paxos.Cli.Failures;
+using Paxos.Cli.Output;
+using Paxos.Operator.Api.Resource;
+using Paxos.Swarm.Rollout.Docker;
+using Paxos.Swarm.Rollout.Planning;
+
+namespace Paxos.Swarm.Rollout;
+
+/// <summary><c>swarm generate</c>: the services for <c>docker stack deploy</c>, and the TLS folder that they refer to.</summary>
+internal static class GeneratedStack
+{
+    /// <summary>Needs no Docker. But where this host manages the stack, the file keeps its defaults, so as not to lock or open it.</summary>
+    /// <exception cref="CommandFailure">The resource or the folder is refused.</exception>
+    public static async Task<StackPlan> CreateAsync(
+        CommandContext context, PaxosCluster resource, StackAccess access, CancellationToken cancellationToken)
+    {
+        var name = resource.Metadata.Name;
+        var observed = await ObserveAsync(context, resource, access, cancellationToken);
+        var known = DiskRules.Recall(name, observed);
+        var (cluster, former) = StackDefaults.Apply(resource, observed, known);
+        var stack = StackGenerator.Generate(cluster);
+        if (!cluster.Spec.Tls.IsEnabled)
+        {
+            return stack;
+        }
+
+        var stage = ServiceTls.StageOf(cluster.Spec.Tls);
+        var certificates = new StackCertificates(context, cluster, access, observed.Services, hosts: []);
+        TlsRules.CheckGeneration(name, certificates.Observe(stack, stage, running: [], renews: false), known);
+        certificates.Ensure(stack, renews: false);
+        certificates.Remember(stack);
+        if (cluster.Spec.Auth.Enabled && former is null)
+        {
+            var state = VersionSettings.HasModes(cluster.Spec.Version) ? "admits only root" : "has no authentication";
+            context.WriteWarning($"warning: a stack file cannot create users. A new cluster {state} until you run: paxosctl "
+                + $"swarm deploy -f {ShellWord.Quote(access.Resource)}");
+        }
+
+        return certificates.Secure(certificates.AddInitialRoot(stack, running: []), stage);
+    }
+
+    private static async Task<StackObservation> ObserveAsync(
+        CommandContext context, PaxosCluster resource, StackAccess access, CancellationToken cancellationToken)
+    {
+        var docker = DockerCli.FromEnvironment(context.Environment);
+        try
+        {
+            await docker.CheckManagerAsync(cancellationToken);
+        }
+        catch (CommandFailure)
+        {
+            // The file is for another machine, or for a swarm that does not exist yet.
+            return new([], new([], LocalId: ""), Record: null) { LoggingDriver = ComposeFile.LogDriver, EngineMajor = 0 };
+        }
+
+        return await new StackObserver(context, docker, resource, access)
+            .AskSwarmAsync(new(docker, resource.Metadata.Name), cancellationToken);
+    }
+}

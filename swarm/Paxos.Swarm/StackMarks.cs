@@ -1,0 +1,37 @@
+using Paxos.Operator.Api;
+using Paxos.Operator.Api.Nodes;
+using Paxos.Operator.Api.Resource;
+
+namespace Paxos.Swarm;
+
+/// <summary>
+/// The labels that record a stack's defaults, TLS and users. Volumes get them too, because nothing else is left of a stack that was
+/// deployed from a generated file and removed.
+/// </summary>
+internal static class StackMarks
+{
+    public static IReadOnlyList<string> Names { get; } = [ClusterDefaults.Mark, SecurityRecord.Mark];
+
+    /// <summary>An older stack gets no label for what its services show anyway, so that a new paxosctl alone changes nothing.</summary>
+    /// <param name="cluster">With its defaults filled in.</param>
+    public static OrderedDictionary<string, string> Of(PaxosCluster cluster)
+    {
+        var (spec, security) = (cluster.Spec, cluster.Security!.Record.ToText());
+        if (cluster.Status.Defaults != ClusterDefaults.Fixed)
+        {
+            return new() { [ClusterDefaults.Mark] = cluster.Status.Defaults!, [SecurityRecord.Mark] = security };
+        }
+
+        return security == SecurityRecord.Of(spec.Tls.IsEnabled, spec.Auth.Enabled).ToText()
+            ? []
+            : new() { [SecurityRecord.Mark] = security };
+    }
+
+    /// <summary>Returns a stack whose users are being switched on or off. Until that is done, its labels record what it had.</summary>
+    public static StackPlan WhileUsersSwitch(this StackPlan stack, SecurityRecord former)
+    {
+        KeyValuePair<string, string>[] labels = [new(ServicePlan.AuthLabel, "enabled"), new(SecurityRecord.Mark, former.ToText())];
+        var services = stack.Services.Select(plan => plan with { ServiceLabels = ClusterLabels.Merge(plan.ServiceLabels, labels) });
+        return stack with { Services = [.. services] };
+    }
+}
