@@ -11,9 +11,7 @@ spec:
   acceptors:
     replicas: 3
     storage: {size: 8Gi}
-  tls: {source: Operator}
   auth:
-    enabled: true
     roles:
     - name: checkout
       permissions: [{access: ReadWrite, prefix: /checkout/}]

@@ -52,10 +52,25 @@ public sealed class ServiceComparisonTests
         Assert.Contains(new ServiceDifference(field, restarts), Compare("acceptor1", running));
     }
 
+    // A deployment of all such services at once would stop the store.
+    [Fact]
+    public void A_new_label_restarts_a_node_whose_variables_an_upgrade_has_shuffled()
+    {
+        var plan = stack.Services[0];
+        var running = DockerServiceSpec.FromPlan(plan);
+        var container = running["TaskTemplate"]!["ContainerSpec"]!;
+        container["Env"] = new JsonArray([.. container["Env"]!.AsArray().Reverse().Select(variable => variable!.DeepClone())]);
+        Assert.Empty(Compare(plan.Name, running));
+
+        running["Labels"]!["team"] = "storage";
+
+        Assert.Equal([new("Labels.team", Restarts: true)], Compare(plan.Name, running));
+    }
+
     private static PaxosCluster Documented()
     {
         var cluster = new StackCase("documented").Read();
-        return cluster with { Spec = cluster.Spec with { Version = "0.1.0" } };
+        return cluster with { Spec = cluster.Spec with { Version = "0.1.0", Page = new() } };
     }
 
     private IReadOnlyList<ServiceDifference> Compare(string node, JsonNode running) =>

@@ -21,7 +21,8 @@ make_base_images() {
 without_sdk() {
   # shellcheck disable=SC2016 # The inner shell expands them.
   env --chdir "$work/alone" SDK{,_IMAGE}="$RUN:sdk" RUNTIME{,_IMAGE}="$RUN:debian" DOCKER_CLI_IMAGE="$RUN:client" \
-    unshare --mount sh -c 'mount -t tmpfs none "$0" && exec "$@"' "${SDK_FOLDER%/*}" timeout 3000 "$@" < /dev/null
+    XDG_CONFIG_HOME="$work/alone-config" unshare --mount sh -c 'mount -t tmpfs none "$0" && exec "$@"' "${SDK_FOLDER%/*}" timeout 3000 "$@" \
+    < /dev/null
 }
 
 compose_in_clone() {
@@ -44,6 +45,12 @@ built_image_is_as_packaged() {
 swarm_needs_only_docker() {
   prints 'Building inside Docker' without_sdk ./run.sh swarm && prints OK without_sdk ./paxosctl --timeout 30s put colour blue \
     && has_data without_sdk ./paxosctl && [[ ! -e $work/alone/artifacts ]]
+}
+
+default_stack_is_closed() {
+  mkdir "$work/elsewhere" && has_data without_sdk env --chdir "$work/elsewhere" "$work/alone/paxosctl" \
+    && ends_with 1 'user name is empty' without_sdk ./paxosctl --insecure-skip-tls-verify get colour \
+    && [[ -d $work/alone/manifests/samples/paxos.tls && -z $(git -C "$work/alone" status --porcelain) ]]
 }
 
 no_file_stays_in_container() {
@@ -77,6 +84,7 @@ test_docker_alone() {
   compose_in_clone down --volumes > /dev/null 2>&1
   check "paxos-etcd from the Dockerfile agrees with the package" built_image_is_as_packaged
   check "with Docker alone, ./run.sh swarm starts the ten nodes, and ./paxosctl writes and reads" swarm_needs_only_docker
+  check "it admits its owner from any folder and no stranger, and Git sees none of its keys" default_stack_is_closed
   check "a snapshot is saved where the host has it, or not at all" no_file_stays_in_container
   docker stack rm paxos > /dev/null 2>&1
   check "an application on a stack's own network logs in and is elected" application_is_elected

@@ -31,8 +31,10 @@ returns_with_three() {
 }
 
 prepare
+resource=$work/cluster.yaml
+cp "$RESOURCE" "$resource"
 build_programs "$root" && build_writers || exit 1
-check "run.sh brings ten nodes up" ./run.sh swarm
+check "run.sh brings ten nodes up" runs_default_stack
 check_under_load "three acceptors become five and three again, and nobody restarts" without_restart grows_and_shrinks
 check_under_load "an emptied volume is replaced" is_replaced
 check_under_load "five acceptors again, over removed disks and after an interruption" without_restart grows_after_an_interruption

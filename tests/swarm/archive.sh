@@ -25,7 +25,7 @@ finds_gateway() {
 deploys() {
   local fields
   mapfile -t fields < <(archive_fields "$@")
-  write_resource "${fields[@]}" && control swarm deploy -f "$resource"
+  write_resource 'insecure: true' "${fields[@]}" && control swarm deploy -f "$resource"
 }
 
 # Arguments: the colour that the new stack must have, and further fields of fromBackup.

@@ -17,8 +17,8 @@ deploys() {
   local hosts=$*
   sed "s/name: combined/name: $STACK/; s/replicas: 3/replicas: $#/; s/\"$VERSION\"/\"$version\"/; s|paxos-node|${IMAGE%:*}|" \
     manifests/samples/combined.yaml > "$resource"
-  printf '  %s\n' "placement: {acceptorNodes: [${hosts// /,}]}" 'publish: {webFrom: 8001, clientFrom: 6001}' "${fields[@]}" \
-    >> "$resource"
+  printf '  %s\n' "placement: {acceptorNodes: [${hosts// /,}]}" 'publish: {webFrom: 8001, clientFrom: 6001}' 'insecure: true' \
+    "${fields[@]}" >> "$resource"
   control swarm deploy -f "$resource"
 }
 

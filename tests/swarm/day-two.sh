@@ -9,11 +9,6 @@ source tests/swarm/several-hosts.sh
 
 readonly TLS=$work/orders.tls TOOLS=localhost/paxos-etcd:$VERSION
 
-# Runs a command that must fail with these words.
-refuses() {
-  ! "${@:2}" > "$work/said" 2>&1 && grep -qF -- "$1" "$work/said" || ! cat "$work/said"
-}
-
 says() {
   "${@:2}" > "$work/said" 2>&1 && grep -qF -- "$1" "$work/said" || ! cat "$work/said"
 }
@@ -32,6 +27,7 @@ metadata: {name: $STACK}
 spec:
   version: "$VERSION"
   image: {repository: ${IMAGE%:*}}
+  insecure: true
   proposers: {replicas: 1}
   acceptors: {replicas: 3, storage: {size: 1Gi}}
   clients: {podTemplate: {nodeSelector: {clients: here}}}
@@ -91,7 +87,7 @@ deploys_application() {
 starts_both() {
   build_image "$root" paxos-etcd "$TOOLS" docker && orders deploy \
     && sed "s/name: combined/name: billing/; s|paxos-node|${IMAGE%:*}|; \$a\\  placement: {acceptorNodes: [host1, host1, host1]}" \
-      manifests/samples/combined.yaml | control swarm deploy -f - && deploys_application
+      manifests/samples/combined.yaml | control swarm deploy -f - --tls-folder "$work/billing.tls" && deploys_application
 }
 
 # From here on the writers call from the application's networks, in a container that outlasts any outage.

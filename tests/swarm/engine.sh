@@ -31,7 +31,7 @@ accepts_golden_stacks() {
   for name in "${EXTERNAL_SECRETS[@]}"; do
     echo unused | docker secret create "$name" - > /dev/null
   done
-  for file in swarm/stack.yml tests/Paxos.Swarm.Tests/Stacks/*/stack.yml; do
+  for file in tests/Paxos.Swarm.Tests/Stacks/*/stack.yml; do
     name=$(basename "$(dirname "$file")")
     check "the engine accepts the stack '$name'" accepts "golden-$name" "$file"
   done
@@ -45,6 +45,23 @@ pages() {
     curl --silent --fail --max-time 5 "http://localhost:$port/view-logs" > "$work/page" || return 1
     grep -qi '<!doctype html' "$work/page" || return 1
   done
+}
+
+refuses_strangers() {
+  XDG_CONFIG_HOME=$work/stranger refuses 'perhaps it wants TLS' control localhost 6001 read \
+    && refuses 'user name is empty' control --endpoints "$endpoints" --insecure-skip-tls-verify --timeout 20s get colour
+}
+
+app_writes() {
+  XDG_CONFIG_HOME=$work/stranger control --cacert "$work/$STACK.tls/clients-ca.crt" --timeout 20s \
+    --user "app:$(< "$work/$STACK.tls/passwords/user_app")" put colour blue
+}
+
+generated_file_serves() {
+  remove_stack "$STACK" && volumes | xargs docker volume rm && rm -r "${work:?}/$STACK.tls" \
+    && control swarm generate -f "$resource" --output-file "$work/stack.yml" \
+    && docker stack deploy --resolve-image never --compose-file "$work/stack.yml" "$STACK" \
+    && within 120 all_ready && control localhost 6001 --timeout 20s write "novo valor" && pages
 }
 
 leader() {
@@ -106,12 +123,14 @@ resource=$UPGRADED
 accepts_golden_stacks
 build_programs "$root" && build_writers || exit 1
 started=$SECONDS
-check "run.sh brings ten nodes up" ./run.sh swarm
+check "run.sh brings ten nodes up" runs_default_stack
 echo "From run.sh to ready, programs present: $((SECONDS - started)) s. Image: $(docker image inspect --format '{{.Size}}' "$FIRST") bytes."
-check "run.sh may be called again, and restarts nothing" without_restart ./run.sh swarm
+check "run.sh may be called again, and restarts nothing" without_restart runs_default_stack
 check "a write" write_one "novo valor"
 check "a read" reads "novo valor"
 check "ten pages" pages
+check "a stranger is refused" refuses_strangers
+check "the user app has its password and all keys" app_writes
 check "the status has ten rows" has_rows 10
 check "a killed acceptor comes back with its disk and its program" comes_back_with_its_program
 check "writes go on without the leader" leader_dies
@@ -135,5 +154,7 @@ fi
 check "a third learner restarts nobody" without_restart control swarm scale learners=3 -f "$resource"
 check "the status has eleven rows" has_rows 11
 check "a stack that was removed finds its data again" finds_data
+check "a generated file founds a stack that paxosctl finds" generated_file_serves
+check "that stack refuses a stranger too" refuses_strangers
 check "the stack goes without a trace" remove_stack "$STACK"
 end_checks

@@ -16,6 +16,7 @@ metadata: {name: $STACK}
 spec:
   version: "$VERSION"
   image: {repository: ${IMAGE%:*}}
+  insecure: true
   proposers: {replicas: 2, podTemplate: {nodeSelector: {side: one}}}
   acceptors: {replicas: 3, storage: {size: 1Gi}}
   learners: {replicas: 2}

@@ -8,23 +8,13 @@ source tests/swarm/tools.sh
 source build/image.sh
 
 readonly TLS=$work/$STACK.tls
-readonly REQUIRED='tls: {source: Operator}' OPTIONAL='tls: {source: Operator, clients: Optional}'
+readonly INSECURE='insecure: true' REQUIRED='tls: {source: Operator}' OPTIONAL='tls: {source: Operator, clients: Optional}'
 readonly USERS='auth: {enabled: true, roles: [{name: billing, permissions: [{access: ReadWrite, prefix: /billing/}]}],
     users: [{name: billing, roles: [billing], passwordSecret: {name: billing}}, {name: reports, roles: [billing], certificate: true}]}'
 resource=$work/cluster.yaml
 
 deploys() {
   write_resource "$@" && control swarm deploy -f "$resource"
-}
-
-# Runs a command that must fail with these words.
-refuses() {
-  ! "${@:2}" > "$work/refusal" 2>&1 && cat "$work/refusal" && grep -qF -- "$1" "$work/refusal"
-}
-
-# From here on the writers and the reads of the checks connect with root's certificate.
-use_tls() {
-  client_options=(--cacert "$TLS/clients-ca.crt" --cert "$TLS/users/root.crt" --key "$TLS/users/root.key")
 }
 
 # Every node's page must satisfy this condition of jq on its TLS status. curl is a client that shares no code with the nodes.
@@ -51,7 +41,7 @@ moves_after_an_interruption() {
 }
 
 test_move() {
-  check "a plaintext stack starts" deploys
+  check "a plaintext stack starts" deploys "$INSECURE"
   check "it does not demand TLS in one step" without_restart refuses 'no time to switch' deploys "$REQUIRED"
   check_under_load "it moves to TLS after an interruption, and keeps plaintext while writers use it" moves_after_an_interruption
   check "no node takes or has a plaintext link" all_report '.allowPlain - ["client"] == [] and .plainConnections.peer == 0'
@@ -89,6 +79,19 @@ keeps_listed_quota() {
     && deploys "$REQUIRED" "$USERS" && control --endpoints "$endpoints" "${client_options[@]}" put /billing/2 "$(printf '%01000d' 0)"
 }
 
+ends_unlisted_user() {
+  local password
+  deploys "$REQUIRED" "${USERS/name: reports, roles: \[billing\], certificate: true/"name: audit, roles: [billing]"}" \
+    && password=$(cat "$TLS/passwords/user_audit") && has_its_range --user "audit:$password" \
+    && deploys "$REQUIRED" "$USERS" 2>&1 | grep 'delete the user audit' && [[ ! -e $TLS/passwords/user_audit ]] \
+    && refuses 'authentication failed' has_its_range --user "audit:$password"
+}
+
+stays_closed() {
+  without_restart deploys && refuses 'user name is empty' anybody_writes && has_its_range --user "billing:new secret" \
+    && refuses spec.insecure deploys 'auth: {enabled: false}'
+}
+
 generated_stack_serves() {
   remove_stack "$STACK" && has_secrets 0 && control swarm generate -f "$resource" --output-file "$work/stack.yml" \
     && docker stack deploy --resolve-image never --compose-file "$work/stack.yml" "$STACK" && within 120 nothing_lost
@@ -108,7 +111,9 @@ test_users() {
   check "a user who had only a certificate gets a password" gets_first_password
   check "a quota comes and goes with its entry, and nobody restarts" without_restart keeps_listed_quota
   check "a page asks for its password" refuses 401 curl -sS --fail --cacert "$TLS/clients-ca.crt" https://localhost:8001/status.json
-  check "users are switched off, and nobody restarts" without_restart deploys "$REQUIRED"
+  check "a user that is not listed any more ends" ends_unlisted_user
+  check "a file without the fields opens nothing" stays_closed
+  check_under_load "spec.insecure switches users off" deploys "$INSECURE"
   check "anybody writes then" anybody_writes
   check "a third client node restarts nobody" without_restart control swarm scale clients=3 -f "$resource"
   check "the generated file deploys the stack, too" generated_stack_serves
@@ -153,8 +158,8 @@ test_authorities() {
 }
 
 test_back() {
-  check "a stack starts with TLS and plaintext" deploys "$OPTIONAL"
-  check_under_load "it goes back to plaintext" deploys
+  check "a stack starts with TLS and plaintext" deploys "$INSECURE" "$OPTIONAL"
+  check_under_load "it goes back to plaintext" deploys "$INSECURE" 'tls: {source: None}'
   check "no secret is left" has_secrets 0
 }
 

@@ -10,6 +10,8 @@ VERSION=$(sed -nE 's/^  version: "(.*)"$/\1/p' "$RESOURCE")
 readonly VERSION
 readonly FIRST=paxos-node:$VERSION
 readonly SECOND=$FIRST-second
+# paxosctl lists the stacks' TLS folders there.
+export XDG_CONFIG_HOME=$work/config
 endpoints=localhost:6001,localhost:6002
 # The file that the stack is scaled with.
 resource=$RESOURCE
@@ -82,6 +84,22 @@ prepare() {
 
 control() {
   "$PROGRAMS/paxosctl/paxosctl" "$@"
+}
+
+# Runs a command that must fail with these words.
+refuses() {
+  ! "${@:2}" > "$work/said" 2>&1 && grep -qF -- "$1" "$work/said" || ! cat "$work/said"
+}
+
+# From here on the writers and the reads of the checks connect with root's certificate.
+use_tls() {
+  local folder=$work/$STACK.tls
+  client_options=(--cacert "$folder/clients-ca.crt" --cert "$folder/users/root.crt" --key "$folder/users/root.key")
+}
+
+# The folder is where the resources in $work have theirs, and not beside the sample, where a developer may have one.
+runs_default_stack() {
+  ./run.sh swarm --tls-folder "$work/$STACK.tls" && use_tls
 }
 
 # Docker's client reads a host and writes it back, which conflicts with the manager's own changes, as after a drain.
