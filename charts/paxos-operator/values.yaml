@@ -14,10 +14,11 @@ image:
 # 0 to 3. One operator is active. The others stand by, on other hosts if there are any, and take over within 20 seconds.
 replicas: 2
 
-# The namespaces whose PaxosClusters are managed, as one name or a list. The operator has rights in these only. Empty means all namespaces.
+# The namespaces whose PaxosClusters are managed, as one name or a list. The operator has rights in these only, so list those of
+# teams too. Empty means all namespaces.
 watchNamespace: ""
 
-# Whether the operator may read and write Secrets, and request certificates from cert-manager. Only clusters with `spec.tls` need that.
+# Whether the operator may read and write Secrets, and request certificates from cert-manager. Every cluster with TLS needs that.
 secrets: true
 
 crds:
@@ -62,10 +63,8 @@ podLabels: {}
 podAnnotations: {}
 
 monitoring:
-  # Creates a PodMonitor for the operator, and one for all nodes without TLS. It needs the Prometheus operator.
+  # Creates a PodMonitor for the operator, and one for the nodes of all clusters. It needs the Prometheus operator.
   podMonitor: false
-  # The clusters with TLS, as `NAMESPACE/NAME`. With `podMonitor`, each gets its own PodMonitor, next to its CA and password.
-  tlsClusters: []
   # Creates a PrometheusRule with the alerts. The disk alerts also need the kubelets' metrics.
   prometheusRule: false
   # The URL at which your team reads the manual's folder `docs`. Alerts link their runbooks there. If it is empty, the links are paths in

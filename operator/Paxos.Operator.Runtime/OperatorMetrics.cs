@@ -7,19 +7,21 @@ using Paxos.Kubernetes;
 namespace Paxos.Operator.Runtime;
 
 /// <summary>
-/// Counters and gauges in Prometheus' text format. Labels are kinds, verbs, codes and results, never names of objects, so their number is
-/// bounded. Thread-safe.
+/// Counters and gauges in Prometheus' text format. Labels are kinds, verbs, codes and results, so their number is bounded. Only
+/// info metrics name objects, and only while those exist. Thread-safe.
 /// </summary>
 internal sealed class OperatorMetrics
 {
     private readonly ConcurrentDictionary<(string Name, string Labels), double> counters = new();
     private readonly ConcurrentDictionary<(string Name, string Labels), Func<double>> gauges = new();
+    private readonly ConcurrentDictionary<string, Func<IEnumerable<string>>> infos = new();
 
     /// <summary>What each metric means. One that is missing here cannot be rendered.</summary>
     public static IReadOnlyDictionary<string, string> Help { get; } = new SortedDictionary<string, string>(StringComparer.Ordinal)
     {
         ["paxos_operator_api_requests_total"] = "Requests to the API server, by verb, resource and code.",
         ["paxos_operator_api_writes_total"] = "Requests to the API server that write, by verb and resource.",
+        ["paxos_operator_cluster_info"] = "1 for each PaxosCluster, by cluster_namespace and paxos_dev_cluster.",
         ["paxos_operator_failing"] = "The number of objects whose last reconciliation failed, by resource type.",
         ["paxos_operator_leader"] = "1 while this operator is the active one.",
         ["paxos_operator_list_age_seconds"] = "Seconds since the operator last listed a resource type from the API server.",
@@ -62,11 +64,15 @@ internal sealed class OperatorMetrics
     /// <summary>Adds a gauge whose value is read on each scrape.</summary>
     public void AddGauge(string name, string labels, Func<double> value) => gauges[(name, labels)] = value;
 
+    /// <summary>Adds a gauge with the value 1 for each set of labels. They are read on each scrape.</summary>
+    public void AddInfo(string name, Func<IEnumerable<string>> labels) => infos[name] = labels;
+
     public string Render()
     {
         var text = new StringBuilder();
         Render(text, "counter", counters.Select(pair => (pair.Key.Name, pair.Key.Labels, pair.Value)));
         Render(text, "gauge", gauges.Select(pair => (pair.Key.Name, pair.Key.Labels, pair.Value())));
+        Render(text, "gauge", infos.SelectMany(pair => pair.Value().Select(labels => (pair.Key, labels, 1.0))));
         return text.ToString();
     }
 

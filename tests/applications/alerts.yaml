@@ -32,6 +32,29 @@ tests:
   - {series: 'paxos_node_info{paxos_dev_cluster="orders"}', values: 1x20}
   promql_expr_test:
   - {expr: *firing, eval_time: 10m, exp_samples: [{labels: '{alertname="PaxosOperatorWithoutLeader"}', value: 1}]}
+- name: so is one that the chart has installed, and that was never scraped
+  interval: 1m
+  input_series:
+  - {series: 'paxos_operator:installed', values: 1x20}
+  promql_expr_test:
+  - {expr: *firing, eval_time: 10m, exp_samples: [{labels: '{alertname="PaxosOperatorWithoutLeader"}', value: 1}]}
+- name: a store that exists is missed once, also beside a namesake, until it is scraped or deleted
+  interval: 1m
+  input_series:
+  - {series: 'paxos_operator_leader{pod="a"}', values: 1x60}
+  - {series: 'paxos_operator_cluster_info{pod="a", namespace="ops", cluster_namespace="prod", paxos_dev_cluster="x"}', values: 1x60}
+  - {series: 'paxos_operator_cluster_info{pod="b", namespace="ops", cluster_namespace="prod", paxos_dev_cluster="x"}', values: 1x60}
+  - {series: 'paxos_operator_cluster_info{pod="a", namespace="ops", cluster_namespace="test", paxos_dev_cluster="x"}', values: 1x60}
+  - {series: 'paxos_operator_cluster_info{pod="a", namespace="ops", cluster_namespace="gone", paxos_dev_cluster="x"}', values: 1x18 stale}
+  - {series: 'paxos_node_info{namespace="test", paxos_dev_cluster="x"}', values: _x10 1x50}
+  - {series: 'paxos_node_info{namespace="prod", paxos_dev_cluster="x"}', values: _x30 1x30}
+  promql_expr_test:
+  - {expr: *firing, eval_time: 14m, exp_samples: []}
+  - {expr: *firing, eval_time: 16m, exp_samples: [{labels: '{alertname="PaxosStoreNotScraped"}', value: 2}]}
+  - expr: count by (alertname, namespace, paxos_dev_cluster) (ALERTS)
+    eval_time: 25m
+    exp_samples: [{labels: '{alertname="PaxosStoreNotScraped", namespace="prod", paxos_dev_cluster="x"}', value: 1}]
+  - {expr: *firing, eval_time: 35m, exp_samples: []}
 - name: the store is down when most nodes say so, and silent when none says anything
   interval: 1m
   input_series:

@@ -27,8 +27,20 @@ groups:
       summary: No node of the store {{ $labels.paxos_dev_cluster }} in {{ $labels.namespace }} reports metrics.
       description: >-
         Either all its pods are gone or Prometheus cannot reach them: "kubectl get pods -n {{ $labels.namespace }} -l
-        paxos.dev/cluster={{ $labels.paxos_dev_cluster }}", and the label paxos.dev/scrape=true of Prometheus' namespace. A store
-        with TLS must be in monitoring.tlsClusters of the chart. Ignore this alert for a store that was deleted on purpose.
+        paxos.dev/cluster={{ $labels.paxos_dev_cluster }}". Ignore this alert for a store that was deleted on purpose.
+  - alert: PaxosStoreNotScraped
+    # The operator names every cluster, also one that has never had a metric.
+    expr: |-
+      group by (namespace, paxos_dev_cluster) (label_replace(paxos_operator_cluster_info, "namespace", "$1", "cluster_namespace", "(.*)"))
+        unless group by (namespace, paxos_dev_cluster) (paxos_node_info)
+    for: 15m
+    labels: {severity: warning}
+    annotations:
+      runbook_url: docs/operate/runbooks.md#paxosstorenotscraped
+      summary: The store {{ $labels.paxos_dev_cluster }} in {{ $labels.namespace }} exists, but Prometheus has no metrics of it.
+      description: >-
+        No other alert can fire for it. "kubectl paxos status {{ $labels.paxos_dev_cluster }} -n {{ $labels.namespace }}" says whether its
+        nodes run. If so, Prometheus' page of targets says why they are not scraped. Nodes with TLS need version 0.9.0 or later.
   - alert: PaxosNoSpareNode
     expr: |-
       sum by (namespace, paxos_dev_cluster) (paxos_service_state{state="ServesWithoutSpare"})
@@ -369,15 +381,17 @@ groups:
 - name: paxos-operator
   rules:
   - alert: PaxosOperatorWithoutLeader
-    # Only where an operator has been, or nodes are in a PaxosCluster.
+    # Only where an operator has been, the chart has installed these rules, or nodes are in a PaxosCluster.
     expr: |-
       absent(paxos_operator_leader == 1)
-        and on () (count(present_over_time(paxos_operator_leader[1d])) or count(paxos_node_info{paxos_dev_cluster!=""}))
+        and on () (
+          count(present_over_time(paxos_operator_leader[1d])) or paxos_operator:installed or count(paxos_node_info{paxos_dev_cluster!=""})
+        )
     for: 5m
     labels: {severity: warning}
     annotations:
       runbook_url: docs/operate/runbooks.md#paxosoperatorwithoutleader
-      summary: No paxos-operator manages the PaxosClusters.
+      summary: No paxos-operator manages the PaxosClusters, or Prometheus does not scrape it.
       description: >-
         The stores keep serving, but nothing is repaired or updated. "kubectl get deployments -A -l
         app.kubernetes.io/name=paxos-operator" says where it should run.

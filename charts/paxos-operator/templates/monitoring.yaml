@@ -1,3 +1,6 @@
+{{- if .Values.monitoring.tlsClusters }}
+{{- fail "monitoring.tlsClusters must be removed: nodes from 0.9.0 on are scraped without it. With --reuse-values, add --set-json 'monitoring.tlsClusters=[]'. Then upgrade those clusters." }}
+{{- end }}
 {{- if .Values.monitoring.podMonitor }}
 apiVersion: monitoring.coreos.com/v1
 kind: PodMonitor
@@ -16,7 +19,7 @@ spec:
   - port: health
     path: /metrics
 ---
-# All nodes without TLS. Their NetworkPolicies admit Prometheus only if its namespace has the label paxos.dev/scrape=true.
+# The nodes of all clusters.
 apiVersion: monitoring.coreos.com/v1
 kind: PodMonitor
 metadata:
@@ -37,45 +40,20 @@ spec:
   selector:
     matchLabels:
       app.kubernetes.io/name: paxos-node
-    matchExpressions:
-    - {key: paxos.dev/tls, operator: DoesNotExist}
   podTargetLabels: [paxos.dev/cluster, paxos.dev/role]
   podMetricsEndpoints:
+  - port: metrics
+    path: /metrics
+    # A sidecar may have a port of that name too.
+    relabelings:
+    - {action: keep, sourceLabels: [__meta_kubernetes_pod_container_name], regex: node}
+  # Nodes before 0.9.0 have no metrics port. With TLS their web port needs a password, and PaxosStoreNotScraped says that they are missed.
   - port: web
     path: /metrics
-{{- range .Values.monitoring.tlsClusters }}
-{{- $cluster := base . }}
----
-# A PodMonitor can only name Secrets of its own namespace.
-apiVersion: monitoring.coreos.com/v1
-kind: PodMonitor
-metadata:
-  name: {{ $cluster }}-nodes
-  namespace: {{ dir . | quote }}
-  labels:
-    {{- include "paxos-operator.labels" $ | nindent 4 }}
-    {{- with $.Values.monitoring.labels }}
-    {{- toYaml . | nindent 4 }}
-    {{- end }}
-spec:
-  selector:
-    matchLabels:
-      paxos.dev/cluster: {{ $cluster | quote }}
-    matchExpressions:
-    - {key: paxos.dev/tls, operator: Exists}
-  podTargetLabels: [paxos.dev/cluster, paxos.dev/role]
-  podMetricsEndpoints:
-  - port: web
-    path: /metrics
-    scheme: https
-    tlsConfig:
-      serverName: {{ $cluster }}-peers
-      ca:
-        secret: {name: {{ $cluster }}-trust, key: ca.crt}
-    basicAuth:
-      username: {name: {{ $cluster }}-web, key: username}
-      password: {name: {{ $cluster }}-web, key: password}
-{{- end }}
+    relabelings:
+    - {action: keep, sourceLabels: [__meta_kubernetes_pod_container_name], regex: node}
+    - {action: keep, sourceLabels: [__meta_kubernetes_pod_label_paxos_dev_version], regex: '0\.[0-8]\..*'}
+    - {action: drop, sourceLabels: [__meta_kubernetes_pod_label_paxos_dev_tls], regex: '.+'}
 {{- end }}
 {{- if .Values.monitoring.prometheusRule }}
 ---
@@ -90,7 +68,11 @@ metadata:
     {{- toYaml . | nindent 4 }}
     {{- end }}
 {{- $manual := .Values.monitoring.manualUrl | default "docs" | trimSuffix "/" }}
-spec: {{- .Files.Get "alerts/paxos.yaml" | replace "runbook_url: docs/" (printf "runbook_url: %s/" $manual) | nindent 2 }}
+spec: {{- .Files.Get "alerts/paxos.yaml" | replace "runbook_url: docs/" (printf "runbook_url: %s/" $manual) | trim | nindent 2 }}
+  # With this, PaxosOperatorWithoutLeader also fires if Prometheus has never scraped the operator, and so knows of no cluster.
+  - name: paxos-installation
+    rules:
+    - {record: "paxos_operator:installed", expr: vector(1)}
 {{- end }}
 {{- if .Values.monitoring.grafanaDashboard }}
 ---

@@ -229,6 +229,15 @@ public static class Reasons
     /// <summary>A replica's users will be changed after its promotion.</summary>
     public const string UsersDiffer = "UsersDiffer";
 
+    /// <summary>The store has users that another resource created, and this one does not list.</summary>
+    public const string UsersUnlisted = "UsersUnlisted";
+
+    /// <summary>A user names a namespace that lacks the label of consent.</summary>
+    public const string ConsentMissing = "ConsentMissing";
+
+    /// <summary>A user's Secret cannot be copied into its namespace, or not be deleted.</summary>
+    public const string TeamSecretBlocked = "TeamSecretBlocked";
+
     /// <summary>The client CA, or a user's Secret, is copied for the applications of a cluster in <c>spec.inheritFrom</c>.</summary>
     internal const string CredentialsInherited = nameof(CredentialsInherited);
 

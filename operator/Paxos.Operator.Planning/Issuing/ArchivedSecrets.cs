@@ -3,6 +3,7 @@ using Paxos.Operator.Api;
 using Paxos.Operator.Api.Nodes;
 using Paxos.Operator.Api.Resource;
 using Paxos.Operator.Planning.Observing;
+using Paxos.Operator.Planning.Teams;
 
 namespace Paxos.Operator.Planning.Issuing;
 
@@ -62,10 +63,11 @@ internal static class ArchivedSecrets
     }
 
     /// <summary>The users whose passwords the operator generates, with their Secrets.</summary>
+    /// <remarks>The names include the teams, so that a restore gives no team the password of another.</remarks>
     public static IEnumerable<(string User, string Secret)> ListPasswords(PaxosCluster cluster, ClusterSecrets names) =>
     [
         .. cluster.Spec.Auth.Enabled ? [(AuthSpec.Root, names.Root)] : Array.Empty<(string, string)>(),
         .. cluster.Spec.Auth.PresentUsers.Where(user => user is { HasPassword: true, PasswordSecret: null })
-            .Select(user => (user.Name, names.OfUser(user.Name))),
+            .Select(user => (TeamUsers.QualifiedName(user), names.OfUser(user.Name))),
     ];
 }

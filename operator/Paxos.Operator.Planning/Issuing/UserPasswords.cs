@@ -2,6 +2,7 @@ using System.Security.Cryptography;
 using System.Text;
 using Paxos.Operator.Api.Resource;
 using Paxos.Operator.Planning.Observing;
+using Paxos.Operator.Planning.Teams;
 
 namespace Paxos.Operator.Planning.Issuing;
 
@@ -27,24 +28,24 @@ public sealed class UserPasswords
         {
             if (user.PasswordSecret is { } reference)
             {
-                Add(user.Name, reference, secrets.Given(reference.Name));
+                Add(TeamUsers.LoginOf(user), reference, secrets.Given(reference.Name));
             }
             else if (user.HasPassword)
             {
                 var generated = secrets.Names.OfUser(user.Name);
-                Add(user.Name, new SecretKeyReference { Name = generated }, secrets.Own(generated));
+                Add(TeamUsers.LoginOf(user), new SecretKeyReference { Name = generated }, secrets.Own(generated));
             }
             else if (byUser.TryGetValue(AuthSpec.Root, out var root))
             {
                 // This user has only a certificate. The API cannot remove an earlier password, so overwrite it with a value derived from
                 // root's password.
-                byUser[user.Name] = Convert.ToBase64String(
+                byUser[TeamUsers.LoginOf(user)] = Convert.ToBase64String(
                     HMACSHA256.HashData(Encoding.UTF8.GetBytes(root), Encoding.UTF8.GetBytes(user.Name)));
             }
         }
     }
 
-    /// <summary>The passwords by user name, except for the users in <see cref="Faults"/>.</summary>
+    /// <summary>The passwords by the names in the store, except for the users in <see cref="Faults"/>.</summary>
     public IReadOnlyDictionary<string, string> ByUser => byUser;
 
     /// <summary>An error message for each user whose password is missing or invalid.</summary>

@@ -4,6 +4,7 @@ using Paxos.Operator.Api.Resource;
 using Paxos.Operator.Planning.Actions;
 using Paxos.Operator.Planning.Objects;
 using Paxos.Operator.Planning.Observing;
+using Paxos.Operator.Planning.Teams;
 
 namespace Paxos.Operator.Planning.Issuing;
 
@@ -56,7 +57,8 @@ internal sealed class UserSecrets(ClusterView view, Authority clients, PlanBuild
             new KnownText(ClusterSecrets.HostKey, ObjectNames.ClientHost(view.Cluster)),
             new KnownText(ClusterSecrets.PortKey, $"{ObjectNames.ClientPort(view.Cluster)}"),
             new KnownText(ClusterSecrets.AuthorityKey, caBundle),
-            new KnownText(ClusterSecrets.UserNameKey, user.Name),
+            new KnownText(ClusterSecrets.UserNameKey, TeamUsers.LoginOf(user)),
+            .. TeamOf(user, name),
             .. user.Certificate ? CertificateOf(user, name, signer) : [],
             .. user.HasPassword ? PasswordOf(user, name) : [],
         ];
@@ -85,16 +87,23 @@ internal sealed class UserSecrets(ClusterView view, Authority clients, PlanBuild
         return string.Join(',', nodes.Append(ObjectNames.ClientEndpoint(cluster)).Select(address => $"https://{address}"));
     }
 
+    // An empty text takes the place of a team that the user has left.
+    private IReadOnlyList<SecretPart> TeamOf(AuthUser user, string name) =>
+        (user.Namespace ?? secrets.Own(name)?.Text(TeamUsers.NamespaceKey)) is null
+            ? []
+            : [new KnownText(TeamUsers.NamespaceKey, user.Namespace ?? "")];
+
     private IReadOnlyList<SecretPart> CertificateOf(AuthUser user, string name, StoredPair signer) => secrets.Own(name)?.Pair() is { } pair
+        && pair.Facts.Profile.CommonName == TeamUsers.LoginOf(user)
         && pair.Issuers.Has(signer.Facts) && view.Now < pair.Facts.Validity.At(CertificateTimes.Renewal)
             ? KnownText.Of(StoredSecret.MainPair, pair)
-            : clients.Issue(StoredSecret.MainPair, CertificateProfile.User(user.Name))!;
+            : clients.Issue(StoredSecret.MainPair, CertificateProfile.User(TeamUsers.LoginOf(user)))!;
 
     private IReadOnlyList<SecretPart> PasswordOf(AuthUser user, string name)
     {
         if (user.PasswordSecret is not { } source)
         {
-            return [writes.KeepOrCreatePassword(name)];
+            return [GeneratedPasswordOf(user, name)];
         }
 
         // While the user-provided Secret is missing or invalid, the store keeps the last password, so this Secret keeps it too.
@@ -102,5 +111,20 @@ internal sealed class UserSecrets(ClusterView view, Authority clients, PlanBuild
             ? text
             : secrets.Own(name)?.Password();
         return password is null ? [] : [new KnownText(ClusterSecrets.PasswordKey, password)];
+    }
+
+    // A password that another team knows is neither kept nor inherited.
+    private SecretPart GeneratedPasswordOf(AuthUser user, string name)
+    {
+        var own = secrets.Own(name);
+        var hasMoved = TeamUsers.IsOfFormerTeam(own, user);
+        if (!hasMoved && !TeamUsers.IsOfFormerTeam(InheritedSecrets.Find(view, name), user))
+        {
+            return writes.KeepOrCreatePassword(name);
+        }
+
+        return !hasMoved && own?.Password() is { } kept
+            ? new KnownText(ClusterSecrets.PasswordKey, kept)
+            : new NewPassword(ClusterSecrets.PasswordKey);
     }
 }

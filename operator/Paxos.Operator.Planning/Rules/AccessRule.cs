@@ -4,6 +4,7 @@ using Paxos.Operator.Api.Resource;
 using Paxos.Operator.Planning.Actions;
 using Paxos.Operator.Planning.Issuing;
 using Paxos.Operator.Planning.Observing;
+using Paxos.Operator.Planning.Teams;
 
 namespace Paxos.Operator.Planning.Rules;
 
@@ -58,9 +59,13 @@ internal static class AccessRule
             }
         }
 
-        // A new user cannot be created without a readable password.
-        var applicableUsers = auth.Users.Where(user => passwords.ByUser.ContainsKey(user.Name) || state.Users.ContainsKey(user.Name));
-        if (AccessChange.Between(state, auth with { Users = [.. applicableUsers] }) is { Count: > 0 } changes)
+        // A new user cannot be created without a readable password. One that has moved ends now, and returns with its new Secret.
+        var applicableUsers = auth.Users
+            .Where(user => passwords.ByUser.ContainsKey(TeamUsers.LoginOf(user)) || state.Users.ContainsKey(TeamUsers.LoginOf(user)))
+            .Where(user => user.Ensure == UserPresence.Absent
+                || !TeamUsers.IsOfFormerTeam(secrets.Own(secrets.Names.OfUser(user.Name)), user));
+        AdviseOnUsersOfOthers(view, state, plan);
+        if (ListChanges(view, state, auth with { Users = [.. applicableUsers] }) is { Count: > 0 } changes)
         {
             plan.Actions.Add(new ChangeAccess(report.Pod, changes));
         }
@@ -92,10 +97,27 @@ internal static class AccessRule
             view.UnreadySince + PlannedWait.ProgressDeadline));
     }
 
+    private static IReadOnlyList<AccessChange> ListChanges(ClusterView view, AccessState state, AuthSpec auth) =>
+        AccessChange.Between(state, TeamUsers.InStore(auth), TeamUsers.OwnerOf(view.Cluster));
+
+    // Deleting them would lock applications out at a failover, if the standby's resource lists fewer users than the primary's.
+    private static void AdviseOnUsersOfOthers(ClusterView view, AccessState state, PlanBuilder plan)
+    {
+        var ownership = new AccessOwnership(state, TeamUsers.InStore(view.Cluster.Spec.Auth), TeamUsers.OwnerOf(view.Cluster));
+        if (view.Cluster.Spec.Auth.Enabled && ownership.UsersOfOthers.ToList() is [var first, ..] users)
+        {
+            var more = users.Count > ChangesShownMax ? $" and {users.Count - ChangesShownMax} more" : "";
+            plan.Advice.Add(new(Reasons.UsersUnlisted,
+                $"Users that {first.Owner} created have access, and are not in spec.auth.users: "
+                    + $"{string.Join(", ", users.Take(ChangesShownMax).Select(user => user.Name))}{more}."));
+        }
+    }
+
     // A replica has its source's users. Applying the spec after a promotion can lock applications out, so that is announced beforehand.
     private static void AdviseOnPromotion(ClusterView view, PlanBuilder plan)
     {
-        if (view.Observed.Access?.State is not { } state || AccessChange.Between(state, view.Cluster.Spec.Auth) is not [_, ..] changes)
+        if (view.Observed.Access?.State is not { } state
+            || ListChanges(view, state, view.Cluster.Spec.Auth).Where(change => !change.IsBookkeeping).ToList() is not [_, ..] changes)
         {
             return;
         }

@@ -118,14 +118,31 @@ internal sealed partial class ControllerRunner<TEntity>(
         {
             await ReconcileOnceAsync(key, entity, isDeleted: false, cancellationToken);
         }
+        else
+        {
+            Requeue(key, await InvokeControllerAsync(CleanUpAsync, cancellationToken));
+        }
+
+        async Task<ReconciliationResult> CleanUpAsync(CancellationToken token)
+        {
+            await controller.CleanUpAsync(key, token);
+            return ReconciliationResult.Success();
+        }
     }
 
     private async Task<bool> ReconcileOnceAsync(ObjectKey key, TEntity entity, bool isDeleted, CancellationToken cancellationToken)
     {
         using var scope = LogScope(logger, key.ToString(), entity.Metadata.Generation, Guid.NewGuid().ToString("N")[..8]);
         var started = time.GetTimestamp();
-        var result = await InvokeControllerAsync(entity, isDeleted, cancellationToken);
+        var result = await InvokeControllerAsync(
+            token => isDeleted ? controller.DeletedAsync(entity, token) : controller.ReconcileAsync(entity, token), cancellationToken);
         metrics.RecordReconciliation(resource, result.IsSuccess ? "success" : "failure", time.GetElapsedTime(started));
+        Requeue(key, result);
+        return result.IsSuccess;
+    }
+
+    private void Requeue(ObjectKey key, ReconciliationResult result)
+    {
         if (result.IsSuccess)
         {
             queue.Work.Forget(key);
@@ -139,20 +156,17 @@ internal sealed partial class ControllerRunner<TEntity>(
             LogFailed(key.ToString(), result.ErrorMessage!, result.Error);
             queue.Work.AddAfterFailure(key, result.RequeueAfter ?? (result.Error as ApiServerException)?.RetryAfter);
         }
-
-        return result.IsSuccess;
     }
 
     // Every exception of a controller becomes a failure, because one resource must not end the operator for all others.
-    private async Task<ReconciliationResult> InvokeControllerAsync(TEntity entity, bool isDeleted, CancellationToken cancellationToken)
+    private async Task<ReconciliationResult> InvokeControllerAsync(
+        Func<CancellationToken, Task<ReconciliationResult>> call, CancellationToken cancellationToken)
     {
         using var timeout = new CancellationTokenSource(settings.ReconciliationTimeout, time);
         using var linked = CancellationTokenSource.CreateLinkedTokenSource(timeout.Token, cancellationToken);
         try
         {
-            return isDeleted
-                ? await controller.DeletedAsync(entity, linked.Token)
-                : await controller.ReconcileAsync(entity, linked.Token);
+            return await call(linked.Token);
         }
         catch (OperationCanceledException e) when (timeout.IsCancellationRequested && !cancellationToken.IsCancellationRequested)
         {

@@ -19,6 +19,12 @@ internal interface IEntityController<TEntity>
     /// </summary>
     /// <param name="entity">The resource as it was last seen.</param>
     public Task<ReconciliationResult> DeletedAsync(TEntity entity, CancellationToken cancellationToken);
+
+    /// <summary>
+    /// Deletes what a resource that does not exist has left without an owner. A watched object leads to this call, so it also comes for a
+    /// resource that was deleted while no operator ran. It is repeated until it does not throw.
+    /// </summary>
+    public Task CleanUpAsync(ObjectKey key, CancellationToken cancellationToken) => Task.CompletedTask;
 }
 
 /// <param name="ErrorMessage">Why it failed; null when it succeeded. A failed call is repeated until it succeeds.</param>

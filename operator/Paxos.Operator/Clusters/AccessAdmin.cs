@@ -5,6 +5,7 @@ using Paxos.Operator.Api.Resource;
 using Paxos.Operator.Planning.Actions;
 using Paxos.Operator.Planning.Issuing;
 using Paxos.Operator.Planning.Observing;
+using Paxos.Operator.Planning.Teams;
 using Paxos.Operator.Runtime;
 
 namespace Paxos.Operator.Clusters;
@@ -64,7 +65,8 @@ internal sealed class AccessAdmin(ClusterHistory history)
             var version = $"{metadata.Uid} {metadata.Generation} {status} {view.Replica.MayBeReadOnly}";
             if (cached?.Version != version)
             {
-                history.Access[cluster] = cached = new AccessReading(version, passwords, await client.ReadAsync(auth, cancellationToken));
+                var state = await client.ReadAsync(TeamUsers.InStore(auth), cancellationToken);
+                history.Access[cluster] = cached = new AccessReading(version, passwords, state);
             }
 
             return new AccessReport(pod.Metadata.Name, cached.State);

@@ -24,6 +24,7 @@ internal sealed partial class ClusterController(
     ActionRunner actions,
     BackupReconciler backups,
     SwitchoverAdmin switchovers,
+    TeamAdmin teams,
     TransitionEvents events,
     ClusterHistory history,
     SummaryPoller healthPoller,
@@ -86,6 +87,13 @@ internal sealed partial class ClusterController(
             plan = plan with { Promoted = step.Promoted };
         }
 
+        // Writes pause during a switchover, so it does not wait for other namespaces.
+        if (!PromotedCondition.IsOpen(plan.Promoted))
+        {
+            var (copied, obstacles) = await teams.ReconcileAsync(ObjectKey.Of(entity), view, cancellationToken);
+            (done, plan) = ([.. done, .. copied], plan with { Advice = [.. plan.Advice, .. obstacles] });
+        }
+
         LogSteps(ObjectKey.Of(entity).ToString(), done);
         await events.PublishActionsAsync(entity, done, cancellationToken);
         var isBackingUp = false;
@@ -125,6 +133,8 @@ internal sealed partial class ClusterController(
         history.Forget(ObjectKey.Of(entity));
         return Task.FromResult(ReconciliationResult.Success());
     }
+
+    public Task CleanUpAsync(ObjectKey key, CancellationToken cancellationToken) => teams.ReleaseAsync(key, cancellationToken);
 
     // Returns whether this operator manages the cluster. If status.keptBy names another operator, this one periodically asks it through
     // that field to confirm that it is alive, and takes over if it does not.

@@ -22,6 +22,7 @@ namespace Paxos.Operator.Clusters;
 [JsonSerializable(typeof(EntityPage<V1NetworkPolicy>))]
 [JsonSerializable(typeof(EntityPage<BackupResource>))]
 [JsonSerializable(typeof(V1CronJob))]
+[JsonSerializable(typeof(V1Namespace))]
 [JsonSerializable(typeof(V1Secret))]
 [JsonSerializable(typeof(CertManagerCertificate))]
 [JsonSerializable(typeof(Corev1Event))]

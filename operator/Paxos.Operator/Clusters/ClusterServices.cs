@@ -22,6 +22,7 @@ internal static class ClusterServices
         services.AddSingleton<ClusterHistory>();
         services.AddSingleton<SecretReader>();
         services.AddSingleton<AccessAdmin>();
+        services.AddSingleton<TeamAdmin>();
         services.AddSingleton<CredentialsAdmin>();
         services.AddSingleton<ClusterObserver>();
         services.AddSingleton<ActionRunner>();
@@ -31,6 +32,7 @@ internal static class ClusterServices
         services.AddKubernetesOperator(connection, settings);
         services.AddController<ClusterController, ClusterResource>();
         services.AddClusterWatches();
+        services.AddHostedService<ClusterMetrics>();
         services.AddSingleton(provider => new SummaryPoller(
             provider.GetRequiredService<INodeProbe>(),
             provider.GetRequiredService<ControllerQueue<ClusterResource>>().Add,

@@ -81,7 +81,8 @@ internal sealed class TransitionEvents(EventRecorder events)
 
     private static IEnumerable<string> SubjectsOf(PlannedAction action) => action switch
     {
-        ChangeAccess access => access.Changes.Select(change => change.Text),
+        ChangeAccess access => access.Changes.Where(change => !change.IsBookkeeping).Select(change => change.Text)
+            .DefaultIfEmpty("record which users and roles the resource created"),
         ChangeQuotas quotas => quotas.Changes.Select(change => change.Text),
         CallReplica call => [$"{action.Subject} to {call.Call.ToString().ToLowerInvariant()}"],
         _ => [action.Subject],

@@ -1,6 +1,5 @@
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
-using Paxos.Operator.Api;
 using Paxos.Operator.Api.Definition;
 using Paxos.Operator.Planning.Objects;
 using YamlDotNet.RepresentationModel;
@@ -54,6 +53,7 @@ public sealed class ChartTests
 
         Assert.Equal(["delete", "get", "list", "watch"], rules["pods"].Order());
         Assert.Equal(["create", "delete", "get", "patch"], rules["secrets"].Order());
+        Assert.Equal(["get"], rules["namespaces"]);
         Assert.DoesNotContain(rules.Keys, resource =>
             resource is "nodes" or "*" || resource.StartsWith("pods/", StringComparison.Ordinal));
         Assert.All(rules.Values, verbs => Assert.DoesNotContain("*", verbs));
@@ -61,17 +61,13 @@ public sealed class ChartTests
 
     [Fact]
     [Trait("Area", "kubernetes")]
-    public async Task Rights_on_Secrets_can_be_left_out_and_a_cluster_with_TLS_has_a_monitor_beside_its_Secrets()
+    public async Task Rights_on_Secrets_can_be_left_out()
     {
         using var chart = new HelmChart();
 
-        var objects = await chart.ObjectsAsync("--set", "secrets=false,monitoring.podMonitor=true,monitoring.tlsClusters={prod/orders}");
+        var objects = await chart.ObjectsAsync("--set", "secrets=false");
 
-        Assert.DoesNotMatch("secrets|certificates", string.Concat(objects.Select(one => one["rules"]?.ToJsonString())));
-        var endpoint = objects.Single(one => (string?)one["metadata"]!["namespace"] == "prod")["spec"]!["podMetricsEndpoints"]![0]!;
-        var names = new ClusterSecrets("orders");
-        Assert.Equal(names.Trust, (string?)endpoint["tlsConfig"]!["ca"]!["secret"]!["name"]);
-        Assert.Equal(names.Web, (string?)endpoint["basicAuth"]!["password"]!["name"]);
+        Assert.DoesNotMatch("secrets|certificates|namespaces", string.Concat(objects.Select(one => one["rules"]?.ToJsonString())));
     }
 
     private static Dictionary<string, HashSet<string>> Rules()

@@ -52,6 +52,7 @@ public sealed partial class ReferenceTests
 
     private static IEnumerable<(string Name, string Link)> Alerts(JsonNode rules) => rules["groups"]!.AsArray()
         .SelectMany(group => group!["rules"]!.AsArray())
+        .Where(rule => rule!["record"] is null)
         .Select(alert => ((string)alert!["alert"]!, (string?)alert["annotations"]!["runbook_url"] ?? ""));
 
     private static string Metrics(string page) => Table(

@@ -24,14 +24,14 @@ public sealed class RoleTests(WholeKubernetes whole) : IAsyncLifetime
             "install", "px", HelmChart.Folder, "--namespace", own.Namespace, "--set", $"watchNamespace={own.Namespace},replicas=0");
         string[] asked =
         [
-            "delete pods", "patch persistentvolumeclaims", "get secrets", $"update leases/{Account}",
+            "delete pods", "patch persistentvolumeclaims", "get secrets", $"update leases/{Account}", "get namespaces",
             "delete persistentvolumes", "create pods", "create pods --subresource=exec", "get pods --subresource=log", "list secrets",
-            "update leases/another", "delete paxosclusters", "patch paxosclusters",
+            "update leases/another", "delete paxosclusters", "patch paxosclusters", "patch namespaces",
         ];
         var user = $"system:serviceaccount:{own.Namespace}:{Account}";
 
-        Assert.Equal(asked[..4], await AllowedAsync(user, own, asked));
-        Assert.Empty(await AllowedAsync(user, other, asked[..4]));
+        Assert.Equal(asked[..5], await AllowedAsync(user, own, asked));
+        Assert.Empty(await AllowedAsync(user, other, asked[..5]));
     }
 
     [Fact]

@@ -12,6 +12,8 @@ namespace Paxos.Operator.Tests.Planning;
 [Trait("Area", "slow")]
 public sealed class AccessTests
 {
+    private const string Owner = "prod/paxos";
+
     private static readonly string Sample = Samples.Read("secure.yaml");
     private static readonly AuthSpec Listed = Samples.Valid(Sample).Spec.Auth;
 
@@ -56,7 +58,7 @@ public sealed class AccessTests
     {
         FillAsListed();
         (roles["other"], users["other"]) = (roles["billing"], new(["other"], PasswordState.Differs));
-        Assert.Empty(AccessChange.Between(new(true, roles, users), Listed));
+        Assert.Empty(AccessChange.Between(new(true, roles, users), Listed, Owner));
 
         roles["billing"] = roles["reports"];
         users["billing"] = new(["billing"], PasswordState.Forbidden);
@@ -68,7 +70,7 @@ public sealed class AccessTests
                 "grant the role billing to billing", "set the password of reports", "grant the role reports to reports",
                 "revoke a permission of the role billing", "revoke the role root of reports",
             ],
-            AccessChange.Between(new(true, roles, users), Listed).Select(change => change.Text));
+            AccessChange.Between(new(true, roles, users), Listed, Owner).Select(change => change.Text));
     }
 
     [Fact]
@@ -129,7 +131,7 @@ public sealed class AccessTests
     {
         FillAsListed();
         var simulation = WithUsers(isEnabled: true);
-        simulation.Edit(spec => spec with { Auth = Listed with { Users = [new() { Name = name }] } });
+        simulation.Edit(spec => spec with { Auth = Listed with { Users = [.. Listed.Users, new() { Name = name }] } });
         simulation.Run(passes: 4);
 
         var written = Assert.Single(simulation.Written(), one => Regex.IsMatch(one, secretName));
@@ -138,7 +140,8 @@ public sealed class AccessTests
         Assert.Equal(secret.Password(), new UserPasswords(simulation.Cluster.Spec.Auth, simulation.Observe().Secrets).ByUser[name]);
 
         users[name] = new([], PasswordState.Matches);
-        simulation.Edit(spec => spec with { Auth = Listed with { Users = [new() { Name = name, Ensure = UserPresence.Absent }] } });
+        var absent = new AuthUser { Name = name, Ensure = UserPresence.Absent };
+        simulation.Edit(spec => spec with { Auth = Listed with { Users = [.. Listed.Users, absent] } });
         simulation.Run(passes: 1);
         Assert.Equal([new DeleteUser(name)], simulation.Done.OfType<ChangeAccess>().Last().Changes);
         Assert.DoesNotContain(written, simulation.Secrets.All.Keys);
@@ -194,5 +197,8 @@ public sealed class AccessTests
             roles[role.Name] = [.. role.Permissions.Select(KeyGrant.From)];
             users[role.Name] = new([role.Name], PasswordState.Matches);
         }
+
+        AccessState state = new(IsEnabled: true, roles, users);
+        roles[AccessRecord.Role] = AccessChange.Between(state, Listed, Owner).Aggregate(state, SimulatedUsers.Apply).Roles[AccessRecord.Role];
     }
 }
