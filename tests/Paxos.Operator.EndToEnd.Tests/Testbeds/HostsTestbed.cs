@@ -9,6 +9,8 @@ namespace Paxos.Operator.EndToEnd.Tests.Testbeds;
 /// <param name="isExclusive">Whether no other test runs meanwhile, so that this one may disturb the hosts.</param>
 internal sealed class HostsTestbed(string folder, string program, bool isExclusive) : OperatorTestbed(folder, program)
 {
+    private readonly List<string> teams = [];
+
     /// <summary>Has the pods of <see cref="InstallOperatorAsync"/>.</summary>
     public string OperatorNamespace => $"{Namespace}-operator";
 
@@ -53,6 +55,18 @@ internal sealed class HostsTestbed(string folder, string program, bool isExclusi
         await Helm.RunAsync(
             "install", Release, Chart, "--namespace", OperatorNamespace, "--create-namespace", "--wait",
             "--set", $"crds.enabled=false,watchNamespace={Namespace}");
+    }
+
+    /// <summary>Creates another namespace, in which the chart gives the operator its rights, and returns its name.</summary>
+    public async Task<string> AddTeamAsync(string suffix)
+    {
+        var team = $"{Namespace}-{suffix}";
+        teams.Add(team);
+        await Api.CreateAsync(Kind.Namespace, $"metadata: {{name: {team}}}");
+        Undo.Add(team, () => Api.DeleteAsync(Kind.Namespace, team));
+        var watched = $"watchNamespace={{{Namespace},{string.Join(',', teams)}}}";
+        await Helm.RunAsync("upgrade", Release, Chart, "--namespace", Namespace, "--reuse-values", "--set", watched);
+        return team;
     }
 
     /// <summary>Gives the hosts the sample application's image, with only its etcdctl.</summary>

@@ -43,7 +43,7 @@ public sealed class NetworkPolicyTests
         apiVersion: paxos.dev/v1alpha1
         kind: PaxosCluster
         metadata: {name: orders, namespace: prod}
-        spec: {version: {{version}}, {{fields}} }
+        spec: {version: {{version}}, image: {repository: paxos-node}, acceptors: {storage: {size: 1Gi} }, {{fields}} }
         """);
 
     private static IEnumerable<int> Reached(PaxosCluster cluster, string from, string? label)

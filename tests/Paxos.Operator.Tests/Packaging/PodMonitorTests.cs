@@ -23,7 +23,12 @@ public sealed class PodMonitorTests : IDisposable
     public async Task Every_node_that_needs_no_password_for_it_is_scraped_once(string fields, params string[] ports)
     {
         var objects = await chart.ObjectsAsync("--set", "monitoring.podMonitor=true");
-        var cluster = Samples.Valid($"apiVersion: paxos.dev/v1alpha1\nkind: PaxosCluster\nmetadata: {{name: orders}}\nspec: {{{fields}}}");
+        var cluster = Samples.Valid($$"""
+            apiVersion: paxos.dev/v1alpha1
+            kind: PaxosCluster
+            metadata: {name: orders}
+            spec: {image: {repository: paxos-node}, acceptors: {storage: {size: 1Gi} }, {{fields}} }
+            """);
         var monitors = objects.Where(one => (string?)one["kind"] == "PodMonitor").Select(one => one["spec"]!).ToList();
 
         Assert.All(
