@@ -14,10 +14,7 @@ spec:
     resources: {limits: {memory: 512Mi}}
     storage:
       size: 4Gi
-  tls:
-    source: Operator
   auth:
-    enabled: true
     roles:
     - name: checkout
       permissions:

@@ -1,4 +1,5 @@
 # Three pods with all roles, like three members of etcd. Together they request 384 MiB of memory and 12 GiB of disk.
+# Applications connect with the Secret combined-user-app.
 apiVersion: paxos.dev/v1alpha1
 kind: PaxosCluster
 metadata:

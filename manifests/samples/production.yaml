@@ -1,4 +1,5 @@
 # For production: each acceptor on a host of its own, with sizes and limits. Insert your registry, storage class and bucket.
+# Applications connect with the Secret production-user-app. secure.yaml gives each its own user and keys.
 apiVersion: paxos.dev/v1alpha1
 kind: PaxosCluster
 metadata:
@@ -40,9 +41,6 @@ spec:
     resources:
       requests: {cpu: 250m, memory: 256Mi}
       limits: {memory: 512Mi}
-  # A cluster that runs without TLS needs clients: Optional first. secure.yaml adds users.
-  tls:
-    source: Operator
   # The Secret has AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY. For a cloud's role instead, see docs/reference/s3.md.
   backup:
     destination:

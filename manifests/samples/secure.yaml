@@ -1,4 +1,4 @@
-# TLS on every port, and two applications that may only use their own keys. Create the password first:
+# Two applications that may only use their own keys. Create the password first:
 #   kubectl create secret generic billing-etcd --from-literal=password=PASSWORD
 apiVersion: paxos.dev/v1alpha1
 kind: PaxosCluster
@@ -11,10 +11,7 @@ spec:
   acceptors:
     storage:
       size: 1Gi
-  tls:
-    source: Operator
   auth:
-    enabled: true
     roles:
     - name: billing
       permissions:

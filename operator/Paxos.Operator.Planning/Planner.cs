@@ -43,6 +43,7 @@ public static class Planner
         AccessRule.HoldWorkloads(view, plan);
         RecoveryRule.Apply(view, plan);
         ObjectRule.Apply(view, plan);
+        ExposureRule.Apply(view, plan);
         LeftoverRule.Apply(view, plan);
         LostDiskRule.Apply(view, plan);
         LostHostRule.Apply(view, plan);

@@ -69,7 +69,7 @@ internal sealed record ClusterFindings(
     {
         try
         {
-            return ApiReader.Read(resource).Cluster;
+            return ApiReader.ReadEffective(resource);
         }
         catch (Exception failure) when (failure is JsonException or InvalidOperationException or FormatException)
         {

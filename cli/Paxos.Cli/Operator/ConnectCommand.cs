@@ -25,7 +25,11 @@ internal static class ConnectCommand
     public static Command Create(CommandBinder binder)
     {
         var arguments = new ClusterArguments();
-        var user = new Option<string?>("--user") { Description = "root, or a user of spec.auth.users.", HelpName = "NAME" };
+        var user = new Option<string?>("--user")
+        {
+            Description = "root, or a user of spec.auth.users. [default: app, if the cluster has it]",
+            HelpName = "NAME",
+        };
         var command = arguments.CreateCommand(
             "connect", "Saves a cluster's CA and a user's credentials from their Secrets as paxosctl's default connection.", user);
         return binder.Bind(command, async (parsed, context, cancellationToken) =>
@@ -33,8 +37,9 @@ internal static class ConnectCommand
             var saved = Open(context, arguments.Name(parsed));
             using var api = new ClusterApi(arguments.Target(parsed, context.Environment), context.Timeout);
             var resource = await ClusterFinder.FindAsync(api, saved.Name, cancellationToken);
-            var cluster = ApiReader.Read(resource).Cluster;
-            var name = parsed.GetValue(user);
+            var cluster = ApiReader.ReadEffective(resource);
+            var hasDefaultUser = cluster is { Spec.Auth.Enabled: true, Security.Record.DefaultUser: true };
+            var name = parsed.GetValue(user) ?? (hasDefaultUser ? AuthSpec.DefaultUser : null);
             var sources = FindSources(cluster, name);
             var service = (string?)resource["status"]?["endpoints"]?["client"] is { Length: > 0 } address
                 ? Endpoint.ParseList(address)[0]

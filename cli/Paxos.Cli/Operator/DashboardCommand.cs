@@ -29,7 +29,7 @@ internal static partial class DashboardCommand
         return binder.Bind(command, async (parsed, context, cancellationToken) =>
         {
             using var api = new ClusterApi(arguments.Target(parsed, context.Environment), context.Timeout);
-            var cluster = ApiReader.Read(await ClusterFinder.FindAsync(api, arguments.Name(parsed), cancellationToken)).Cluster;
+            var cluster = ApiReader.ReadEffective(await ClusterFinder.FindAsync(api, arguments.Name(parsed), cancellationToken));
             var kubectl = arguments.KubectlWords(parsed, api.Target);
             await context.FollowAsync(
                 token => KeepForwardingAsync(cluster, kubectl, parsed.GetValue(port), context, token), cancellationToken);

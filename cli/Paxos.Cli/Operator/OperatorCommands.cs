@@ -1,7 +1,9 @@
 using System.CommandLine;
 using Paxos.Cli.CommandLine;
 using Paxos.Cli.Commands;
+using Paxos.Cli.Failures;
 using Paxos.Operator.Api.Definition;
+using Paxos.Operator.Api.Nodes;
 using Paxos.Operator.Planning.Objects;
 
 namespace Paxos.Cli.Operator;
@@ -22,10 +24,14 @@ internal static class OperatorCommands
     private static Command Render(CommandBinder binder)
     {
         var file = TypedOptions.Resource();
-        var command = new Command("render", "Prints every object that the operator would apply for a PaxosCluster.") { file };
+        var command = new Command("render", "Prints every object that the operator would apply for a new PaxosCluster.") { file };
         return binder.Bind(command, async (parsed, context, cancellationToken) =>
         {
-            var cluster = await ResourceFile.ReadAsync(context, parsed.GetRequiredValue(file), cancellationToken);
+            var cluster = ClusterDefaults.Apply(await ResourceFile.ReadAsync(context, parsed.GetRequiredValue(file), cancellationToken));
+            if (cluster.Security!.Errors is [var error, ..])
+            {
+                throw CommandFailure.Usage(error.Text);
+            }
 
             // Registers the JSON serializers that a Native AOT build needs for these objects.
             RenderedJson.Register();

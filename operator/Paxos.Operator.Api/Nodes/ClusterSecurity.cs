@@ -11,6 +11,12 @@ namespace Paxos.Operator.Api.Nodes;
 /// <param name="Errors">Why the resource must be refused. Its effective spec then has the TLS and the users that were recorded.</param>
 internal sealed record ClusterSecurity(SecurityRecord Record, IReadOnlyList<Finding> Errors)
 {
+    /// <summary>Whether the cluster has users although the resource does not say <c>spec.auth.enabled</c>.</summary>
+    public bool IsByDefault { get; private init; }
+
+    /// <summary>The sections that the resource leaves out, and for which the record has more than the defaults.</summary>
+    public IReadOnlyList<string> Kept { get; private init; } = [];
+
     /// <param name="recorded">Null for a new cluster.</param>
     /// <param name="closesNew">Whether a new cluster is closed by default. Versions before 0.9.0 found an open one.</param>
     public static PaxosCluster Apply(PaxosCluster cluster, SecurityRecord? recorded, bool closesNew)
@@ -18,8 +24,7 @@ internal sealed record ClusterSecurity(SecurityRecord Record, IReadOnlyList<Find
         var spec = cluster.Spec;
         var before = recorded ?? ForNew(spec, closesNew);
         var (tls, auth) = (TlsOf(spec, before), AuthOf(spec, before));
-        var errors = SecurityRules.CheckAgainstRecord(
-            spec, tls, auth, before, mustBeClosed: recorded?.IsClosed ?? closesNew);
+        var errors = SecurityRules.CheckAgainstRecord(spec, tls, auth, before, mustBeClosed: recorded?.IsClosed ?? closesNew);
         if (errors.Count > 0)
         {
             return With(cluster, before.Tls, before.Auth, new(before, errors));
@@ -36,7 +41,13 @@ internal sealed record ClusterSecurity(SecurityRecord Record, IReadOnlyList<Find
             DefaultUser = defaultUser,
             Insecure = spec.Insecure == true,
         };
-        return With(cluster, tls, auth, new(record, []));
+        var keepsTls = spec.Tls.IsLeftOut && tls.IsEnabled && !(tls.Source == TlsSource.Operator && (tls with { Source = null }).IsLeftOut);
+        var keepsAuth = spec.Auth.IsLeftOut && !(auth with { EnabledField = null }).IsLeftOut;
+        return With(cluster, tls, auth, new(record, [])
+        {
+            IsByDefault = auth.Enabled && spec.Auth.EnabledField is null,
+            Kept = [.. keepsTls ? ["spec.tls"] : Array.Empty<string>(), .. keepsAuth ? ["spec.auth"] : Array.Empty<string>()],
+        });
     }
 
     private static SecurityRecord ForNew(ClusterSpec spec, bool closesNew)

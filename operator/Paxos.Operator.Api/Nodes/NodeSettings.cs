@@ -31,9 +31,16 @@ public static class NodeSettings
     /// <param name="acceptors">
     /// Names and hosts. Only the acceptors are listed: gossip finds all other nodes through them, so scaling another role restarts nobody.
     /// </param>
+    /// <param name="isStillOpen">Whether the cluster has not reached the TLS and the users of its spec yet.</param>
     public static IEnumerable<KeyValuePair<string, string>> Variables(
-        PaxosCluster cluster, string role, string listenAddress, string host, IEnumerable<(string Name, string Host)> acceptors)
+        PaxosCluster cluster,
+        string role,
+        string listenAddress,
+        string host,
+        IEnumerable<(string Name, string Host)> acceptors,
+        bool isStillOpen = false)
     {
+        var isInsecure = (cluster.Spec.IsOpen || isStillOpen) && NodeVersion.IsAtLeast(cluster, NodeVersion.ClosedClusters);
         var roles = NodeNames.RolesOf(cluster.Spec.Layout, role);
         var allowsAnonymousList = roles.Contains(NodeNames.Client) && cluster.Spec.Auth.AnonymousMemberList == true
             && NodeVersion.IsAtLeast(cluster, NodeVersion.AnonymousMemberList);
@@ -47,7 +54,7 @@ public static class NodeSettings
             ("acceptors", string.Join(',', acceptors.Select(acceptor => $"{acceptor.Name}={acceptor.Host}:{NodeImage.PeerPort}"))),
             ("anonymous-member-list", allowsAnonymousList ? "true" : null),
             ("preferred-leaders", preferredLeaders.Count > 0 ? string.Join(',', preferredLeaders) : null),
-            (Insecure, cluster.Spec.IsOpen && NodeVersion.IsAtLeast(cluster, NodeVersion.ClosedClusters) ? "true" : null),
+            (Insecure, isInsecure ? "true" : null),
             .. For(cluster),
         ];
         return settings.Where(entry => entry.Value is not null)

@@ -1,6 +1,7 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using Paxos.Api.Yaml;
+using Paxos.Operator.Api.Nodes;
 using Paxos.Operator.Api.Resource;
 
 namespace Paxos.Operator.Api.Reading;
@@ -34,6 +35,10 @@ public static class ApiReader
         cluster = cluster with { Metadata = MetadataOf(metadata), Status = StatusJson.Read(resource["status"]) };
         return (cluster, result with { Cluster = result.Cluster is null ? null : cluster });
     }
+
+    /// <summary>Reads a resource with what it leaves out filled in from its status, for programs that do not see its claims.</summary>
+    /// <exception cref="JsonException">The status has a wrong form.</exception>
+    public static PaxosCluster ReadEffective(JsonObject resource) => ClusterDefaults.Apply(Read(resource).Cluster);
 
     // The positions are synthetic; they only keep the findings in field order.
     internal static DocumentMapping ToDocument(JsonObject root)

@@ -28,13 +28,16 @@ public sealed record AuthSpec
         "Allows etcd's MemberList call without authentication, for clients such as Patroni up to 4.1.0. Requires version 0.5.0 or later.")]
     public bool? AnonymousMemberList { get; init; }
 
-    [Field("Roles to create and keep in sync with this list. Other roles are not changed.", Key = "name", ItemsMax = 64)]
+    [Field(
+        "Roles to create and keep in sync with this list. One that was created for this list is deleted when it leaves it.",
+        Key = "name",
+        ItemsMax = 64)]
     public IReadOnlyList<AuthRole> Roles { get; init; } = [];
 
     [Field(
-        "Users to create and keep in sync with this list. Other users are not changed. On Kubernetes, the Secret CLUSTER-user-NAME "
-            + "contains everything that an application needs to connect as the user. A new cluster that lists none gets the user app, "
-            + "with the role all-keys, until that is listed as Absent.",
+        "Users to create and keep in sync with this list. One that was created for this list is deleted when it leaves it; those that a "
+            + "person made stay. On Kubernetes, the Secret CLUSTER-user-NAME contains everything that an application needs to connect as "
+            + "the user. A new cluster that lists none gets the user app, with the role all-keys, until that is listed as Absent.",
         Key = "name",
         ItemsMax = 64)]
     public IReadOnlyList<AuthUser> Users { get; init; } = [];
@@ -107,15 +110,13 @@ public sealed record AuthUser
 
     [Field(
         "The namespace of the user's application, if it is not the cluster's. The operator keeps the user's Secret there and admits its "
-            + "pods, while that namespace consents with a label. Kubernetes only.",
+            + "pods, while that namespace has the label consent.paxos.dev/CLUSTER_NAMESPACE=true. Kubernetes only.",
         Pattern = TextPatterns.LabelPattern,
         PatternText = TextPatterns.LabelText,
         LengthMax = TextPatterns.LabelLengthMax)]
     public string? Namespace { get; init; }
 
-    [Field(
-        "Whether the user should exist. Set it to Absent to delete the user and its Secret; merely removing the entry from the list "
-        + "deletes nothing. Defaults to Present.")]
+    [Field("Set it to Absent to delete a user of this name, whoever created it. Defaults to Present.")]
     public UserPresence? Ensure { get; init; }
 
     /// <summary>Whether the user logs in with a given or a generated password.</summary>

@@ -261,7 +261,8 @@ public sealed record NetworkPolicySpec
     [Field("Creates NetworkPolicies that let nodes, the operator and applications reach only the ports that each needs.")]
     public bool Enabled { get; init; } = true;
 
-    [Field("Who may connect to the client port, as in a NetworkPolicy's ingress.from; everybody if unset. The operator and the nodes "
-        + "always may, so an empty list leaves the choice to your own policies.")]
+    [Field("Who may connect to the client port, as in a NetworkPolicy's ingress.from. Defaults to the cluster's namespace, and to "
+        + "everybody if the Service is published or the cluster was founded before 0.9.0. The operator, the nodes and the namespaces of "
+        + "users always may, so an empty list leaves the rest to your own policies.")]
     public PodPart? ClientsFrom { get; init; }
 }

@@ -221,6 +221,12 @@ public static class Reasons
     /// <summary>Nodes accept both TLS and plaintext from each other.</summary>
     public const string TlsMoving = "TlsMoving";
 
+    /// <summary>The spec would open a closed cluster without <c>spec.insecure</c>, or does not fit the recorded TLS.</summary>
+    public const string SecurityRefused = "SecurityRefused";
+
+    /// <summary>An open cluster does not get its load balancer or node port.</summary>
+    public const string ExposureHeld = "ExposureHeld";
+
     /// <summary>Users and roles cannot be read yet.</summary>
     public const string UsersPending = "UsersPending";
 

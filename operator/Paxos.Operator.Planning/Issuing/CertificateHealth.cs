@@ -15,8 +15,8 @@ internal static class CertificateHealth
     /// <param name="steps">The steps of renewals that are in progress.</param>
     public static CertificateState Evaluate(ClusterView view, IReadOnlyList<WorkloadSecret> workloads, IEnumerable<CertificateState?> steps)
     {
-        var renewals = steps.Append(FindPendingReload(view, workloads)).OfType<CertificateState>()
-            .OrderBy(step => !step.WaitsForNodes).ToList();
+        var renewals = steps.Append(FindPendingReload(view, workloads)).Append(FindGracePeriod(view, workloads))
+            .OfType<CertificateState>().OrderBy(step => !step.WaitsForNodes).ToList();
         if (FindProblems(view, workloads).FirstOrDefault() is { } problem)
         {
             // If a certificate is expiring while a renewal waits for nodes, keep polling them: the renewal may solve the problem.
@@ -74,6 +74,13 @@ internal static class CertificateHealth
             }
         }
     }
+
+    private static CertificateState? FindGracePeriod(ClusterView view, IReadOnlyList<WorkloadSecret> workloads) =>
+        workloads.SelectMany(workload => workload.Desired.Select(workload.GracePeriodEnd)).Min() is { } end
+            ? new(IsValid: true, Reasons.AuthorityChanging,
+                $"cert-manager has a new CA: applications must load ca.crt of Secret/{view.Observed.Secrets.Names.Trust} again before "
+                    + $"{CertificateTimes.Format(end)}; the annotation {RenewalRequest.Annotation}=drop skips the wait.")
+            : null;
 
     // Count only nodes that report different certificates. A restarting node is not a certificate problem.
     private static CertificateState? FindPendingReload(ClusterView view, IReadOnlyList<WorkloadSecret> workloads)

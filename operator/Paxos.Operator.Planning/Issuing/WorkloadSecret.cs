@@ -66,6 +66,16 @@ internal sealed class WorkloadSecret
     /// <summary>Returns the certificate and key from the user's or cert-manager's Secret; null if there is no usable one.</summary>
     public StoredPair? Provided(DesiredPair desired) => desired.FindProvided(view.Observed.Secrets, view.Now).Pair;
 
+    /// <summary>
+    /// Returns until when the nodes keep their server certificate, because cert-manager's next one has a CA that applications must load
+    /// first; null if nothing waits.
+    /// </summary>
+    public DateTimeOffset? GracePeriodEnd(DesiredPair desired) => desired is { IsForPeers: false, IsRequested: true }
+        && secret?.Text(ServerSourceKey) == desired.Source && !new RenewalRequest(view.Cluster).SkipsGracePeriod
+        && Current(desired) is { } current && Provided(desired) is { } provided
+        && !provided.Issuers.All(current.Issuers.Has) && !MustReplaceNow(desired)
+        && current.Facts.Validity.At(CertificateTimes.Renewal) is var end && view.Now < end ? end : null;
+
     /// <summary>Plans the Secret's next content, issuing or copying the certificates that need replacement.</summary>
     /// <param name="mayRenew">Whether valid certificates may be renewed now. Invalid ones are always replaced.</param>
     /// <returns>Whether any certificate is added or replaced.</returns>
@@ -120,7 +130,7 @@ internal sealed class WorkloadSecret
 
     private IReadOnlyList<SecretPart>? CopyFromSource(DesiredPair desired, Authority authority)
     {
-        if (Provided(desired) is not { } provided
+        if (Provided(desired) is not { } provided || GracePeriodEnd(desired) is not null
             || KnownText.Of(desired.Name, provided).SequenceEqual(KnownText.Of(desired.Name, Current(desired))))
         {
             return null;

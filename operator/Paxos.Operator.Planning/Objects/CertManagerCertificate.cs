@@ -26,6 +26,7 @@ public sealed class CertManagerCertificate : IKubernetesObject<V1ObjectMeta>
         var hours = CertificateTimes.LifetimeOf(cluster).TotalHours;
         var hosts = profile.Hosts.ToLookup(CertificateHosts.IsAddress);
         string[] usages = profile.Usages == CertificateUsages.Both ? ["server auth", "client auth"] : ["server auth"];
+        var renewal = profile.Usages == CertificateUsages.Both ? CertificateTimes.Renewal : CertificateTimes.EarlyRenewal;
         return ObjectJson.WithHash(new CertManagerCertificate
         {
             Metadata = ObjectMetadata.Owned(cluster, name),
@@ -39,7 +40,7 @@ public sealed class CertManagerCertificate : IKubernetesObject<V1ObjectMeta>
                 ("usages", usages.Prepend("digital signature").ToJsonArray()),
                 // Use Go's duration format, so that cert-manager's normalization does not look like drift.
                 ("duration", $"{hours:0}h0m0s"),
-                ("renewBefore", $"{hours * (1 - CertificateTimes.Renewal):0}h0m0s"),
+                ("renewBefore", $"{hours * (1 - renewal):0}h0m0s"),
                 ("privateKey", Fields(("algorithm", "ECDSA"), ("size", 256), ("rotationPolicy", "Always")))),
         });
     }

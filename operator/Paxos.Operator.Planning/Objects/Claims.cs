@@ -48,6 +48,11 @@ internal static class Claims
             metadata.Annotations[ClusterDefaults.Mark] = defaults;
         }
 
+        if (cluster.Security is { } security)
+        {
+            metadata.Annotations[SecurityRecord.Mark] = security.Record.ToText();
+        }
+
         // The epoch counts membership changes. After the first one, the claim also records the current membership.
         if (identity.IsAcceptor && layout.Epoch > 0)
         {

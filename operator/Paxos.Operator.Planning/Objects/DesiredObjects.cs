@@ -16,12 +16,8 @@ public static class DesiredObjects
     /// <summary>Returns the objects in the order in which they are applied. An object comes after those that it refers to.</summary>
     /// <param name="cluster">A valid resource.</param>
     /// <param name="clusterId">The cluster's id; null before the cluster is formed.</param>
-    /// <param name="learners">The number of learners to run now; null to use the spec.</param>
-    /// <param name="layout">The acceptors to run now; null for a new cluster.</param>
-    /// <param name="tls">The current stage of the migration between plaintext and TLS; null for a new cluster.</param>
-    public static IReadOnlyList<IKubernetesObject<V1ObjectMeta>> Build(
-        PaxosCluster cluster, string? clusterId = null, int? learners = null, AcceptorLayout? layout = null, TlsStage? tls = null) =>
-        Build(cluster, clusterId, learners, layout, tls, operatorNamespace: null);
+    public static IReadOnlyList<IKubernetesObject<V1ObjectMeta>> Build(PaxosCluster cluster, string? clusterId = null) =>
+        Build(cluster, clusterId, learners: null, layout: null, security: null, operatorNamespace: null);
 
     /// <summary>Returns the objects as YAML documents in one text.</summary>
     public static string ToYaml(IEnumerable<IKubernetesObject<V1ObjectMeta>> objects) =>
@@ -35,13 +31,16 @@ public static class DesiredObjects
         ["items"] = new JsonArray([.. objects.Select(ObjectJson.Serialize)]),
     };
 
+    /// <param name="learners">The number of learners to run now; null to use the spec.</param>
+    /// <param name="layout">The acceptors to run now; null for a new cluster.</param>
+    /// <param name="security">Null for a new cluster.</param>
     /// <param name="operatorNamespace">Where network policies admit the operator from; null for the cluster's own namespace.</param>
     internal static IReadOnlyList<IKubernetesObject<V1ObjectMeta>> Build(
-        PaxosCluster cluster, string? clusterId, int? learners, AcceptorLayout? layout, TlsStage? tls, string? operatorNamespace)
+        PaxosCluster cluster, string? clusterId, int? learners, AcceptorLayout? layout, PodSecurity? security, string? operatorNamespace)
     {
         cluster = ClusterDefaults.Apply(cluster);
         layout ??= AcceptorLayout.ForNew(cluster);
-        var stage = tls ?? (cluster.Spec.Tls.IsEnabled ? TlsStage.Enabled : TlsStage.None);
+        var pods = security ?? PodSecurity.Of(cluster.Spec);
         var objects = new List<IKubernetesObject<V1ObjectMeta>>(ServiceAccounts.Build(cluster));
 
         // Each acceptor has its own StatefulSet. The nodes of every other role share one ("Shared" below).
@@ -65,10 +64,10 @@ public static class DesiredObjects
         }
 
         objects.AddRange(otherRoles.Select(nodes => DisruptionBudgets.Shared(cluster, nodes.Role, layout)));
-        objects.AddRange(layout.All.Select(identity => Workloads.Acceptor(cluster, identity, layout, stage)));
+        objects.AddRange(layout.All.Select(identity => Workloads.Acceptor(cluster, identity, layout, pods)));
         foreach (var (role, replicas) in otherRoles)
         {
-            objects.Add(Workloads.Shared(cluster, role, role == NodeNames.Learner ? learners ?? replicas : replicas, layout, stage));
+            objects.Add(Workloads.Shared(cluster, role, role == NodeNames.Learner ? learners ?? replicas : replicas, layout, pods));
         }
 
         return objects.ConvertAll(ObjectJson.WithHash);

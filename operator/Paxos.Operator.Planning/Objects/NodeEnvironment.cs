@@ -17,11 +17,13 @@ internal static class NodeEnvironment
     /// </summary>
     public static string NameOf(PodIdentity identity) => identity.IsAcceptor ? identity.Name : $"{identity.Role}$({PodNumber})";
 
+    public static bool HasMetricsPort(PaxosCluster cluster) => NodeVersion.IsAtLeast(cluster, NodeVersion.ClosedClusters);
+
     /// <summary>Returns the variables. Those that others refer to come first, as Kubernetes requires.</summary>
     /// <param name="isForHash">
     /// Whether to omit variables that only new pods need, so that changing them does not restart running pods.
     /// </param>
-    public static List<V1EnvVar> Build(PaxosCluster cluster, PodIdentity identity, AcceptorLayout layout, bool isForHash)
+    public static List<V1EnvVar> Build(PaxosCluster cluster, PodIdentity identity, AcceptorLayout layout, bool isOpen, bool isForHash)
     {
         var variables = new List<V1EnvVar> { FromPodField(PodName, "metadata.name") };
         if (!identity.IsAcceptor)
@@ -49,7 +51,11 @@ internal static class NodeEnvironment
 
         // Successors are listed in advance, so that a move restarts no other node.
         var spec = cluster.Spec with { PreferredLeaders = NodeSettings.WithSuccessors(cluster.Spec, cluster.Spec.PreferredLeaders) };
-        var settings = NodeSettings.Variables(cluster with { Spec = spec }, identity.Role, listenAddress, host, acceptors);
+        var settings = NodeSettings.Variables(cluster with { Spec = spec }, identity.Role, listenAddress, host, acceptors, isOpen);
+        if (HasMetricsPort(cluster))
+        {
+            settings = settings.Append(KeyValuePair.Create(NodeImage.VariableOf("metrics-port"), $"{NodeImage.MetricsPort}"));
+        }
 
         // A join-only acceptor with an empty disk waits to be added, and never bootstraps a new cluster.
         if (layout.IsJoinOnly && identity.IsAcceptor && !isForHash)

@@ -32,11 +32,11 @@ internal static class NodePod
     private const string TemporaryVolume = "tmp";
 
     /// <param name="identity">The acceptor. For other roles, any node of the role, because they all share a template.</param>
-    public static V1PodTemplateSpec Template(PaxosCluster cluster, PodIdentity identity, AcceptorLayout layout, TlsStage tls)
+    public static V1PodTemplateSpec Template(PaxosCluster cluster, PodIdentity identity, AcceptorLayout layout, PodSecurity security)
     {
         // The hash omits what only new pods need, so that changing it does not restart running pods.
-        var hash = ObjectJson.Hash(ObjectJson.Serialize(BuildTemplate(cluster, identity, layout, tls, isForHash: true)));
-        var template = BuildTemplate(cluster, identity, layout, tls, isForHash: false);
+        var hash = ObjectJson.Hash(ObjectJson.Serialize(BuildTemplate(cluster, identity, layout, security, isForHash: true)));
+        var template = BuildTemplate(cluster, identity, layout, security, isForHash: false);
         template.Metadata.Annotations[ObjectMetadata.TemplateHash] = hash;
 
         // A node reads its memory limit only when it starts.
@@ -95,7 +95,7 @@ internal static class NodePod
         new(cluster.Spec.PodTemplate, NodeNames.SpecOf(cluster.Spec, role).PodTemplate);
 
     private static V1PodTemplateSpec BuildTemplate(
-        PaxosCluster cluster, PodIdentity identity, AcceptorLayout layout, TlsStage tls, bool isForHash)
+        PaxosCluster cluster, PodIdentity identity, AcceptorLayout layout, PodSecurity security, bool isForHash)
     {
         var extras = ExtrasOf(cluster, identity.Role);
         var labels = ObjectMetadata.Labels(cluster, identity.Role, identity.IsAcceptor ? identity.Name : null);
@@ -114,7 +114,7 @@ internal static class NodePod
             SafeToEvictAnnotation,
             string.Join(',', pod.Volumes.Where(volume => volume.EmptyDir is not null).Select(volume => volume.Name)));
         ServiceAccounts.AddTo(template, cluster, identity.Role);
-        PodTls.AddTo(template, identity, tls);
+        PodTls.AddTo(template, identity, security.Stage);
 
         // The source of a finished restore may be deleted, so new pods must not depend on it.
         var archiveSpec = cluster.Spec with
@@ -124,12 +124,12 @@ internal static class NodePod
         };
         pod.Containers[0].Env =
         [
-            .. NodeEnvironment.Build(cluster, identity, layout, isForHash),
-            .. PodTls.Variables(cluster, identity, tls),
+            .. NodeEnvironment.Build(cluster, identity, layout, security.IsOpen, isForHash),
+            .. PodTls.Variables(cluster, identity, security.Stage),
             .. RecoveryPods.AddTo(pod, cluster, identity, layout),
             .. identity.Has(NodeNames.Learner) ? PodArchive.AddTo(pod, archiveSpec, areSecretsOptional: !isForHash) : [],
             .. PodReplica.AddTo(pod, cluster.Spec with { ReplicaOf = NodeStart.SourceFor(cluster.Spec, identity.Roles) }),
-            .. identity.Has(NodeNames.Client) && NodeStart.CreatesRoot(cluster.Spec) ? PodRoot.AddTo(template, cluster) : [],
+            .. identity.Has(NodeNames.Client) && security.CreatesRoot ? PodRoot.AddTo(template, cluster) : [],
             .. extras.Env,
         ];
         return template;
@@ -178,7 +178,7 @@ internal static class NodePod
         Image = NodeImage.Reference(cluster.Spec),
         ImagePullPolicy = cluster.Spec.Image.PullPolicy.ToString(),
         Args = ["--name", NodeEnvironment.NameOf(identity)],
-        Ports = Ports(identity),
+        Ports = Ports(cluster, identity),
         Resources = BuildResources(NodeNames.SpecOf(cluster.Spec, identity.Role).Resources),
         SecurityContext = new V1SecurityContext
         {
@@ -202,9 +202,14 @@ internal static class NodePod
         ? null
         : new V1Lifecycle { PreStop = new V1LifecycleHandler { Sleep = new V1SleepAction { Seconds = stopDelay } } };
 
-    private static List<V1ContainerPort> Ports(PodIdentity identity)
+    private static List<V1ContainerPort> Ports(PaxosCluster cluster, PodIdentity identity)
     {
         List<V1ContainerPort> ports = [Port(WebPortName, NodeImage.WebPort), Port("peer", NodeImage.PeerPort)];
+        if (NodeEnvironment.HasMetricsPort(cluster))
+        {
+            ports.Add(Port("metrics", NodeImage.MetricsPort));
+        }
+
         return identity.Has(NodeNames.Client) ? [.. ports, Port("client", NodeImage.ClientPort)] : ports;
 
         static V1ContainerPort Port(string name, int number) => new() { Name = name, ContainerPort = number, Protocol = "TCP" };

@@ -16,6 +16,18 @@ public enum TlsStage
     Enabled,
 }
 
+/// <summary>What a pod needs for TLS and users now, which differs from the spec while a running cluster is closed or opened.</summary>
+/// <param name="CreatesRoot">Whether client nodes get <see cref="PodRoot"/>.</param>
+/// <param name="HasUsers">Whether authentication is known to be enabled.</param>
+internal readonly record struct PodSecurity(TlsStage Stage, bool CreatesRoot, bool HasUsers)
+{
+    public bool IsOpen => Stage != TlsStage.Enabled || !HasUsers;
+
+    /// <summary>That of a new cluster.</summary>
+    public static PodSecurity Of(ClusterSpec spec) =>
+        new(spec.Tls.IsEnabled ? TlsStage.Enabled : TlsStage.None, NodeStart.CreatesRoot(spec), spec.Auth.Enabled);
+}
+
 /// <summary>
 /// Adds the TLS volume and settings to a pod. They are the same for every certificate source, so changing the source needs no restart.
 /// </summary>
@@ -24,12 +36,17 @@ public static class PodTls
     /// <summary>The base name of the certificate and key files for client and web ports. Peer certificates are named after nodes.</summary>
     public const string ServerPair = "server";
 
+    private const string AllowPlain = "allow-plain";
+
     /// <summary>Octal 440: readable by the pod's group, which the kubelet gives to the files.</summary>
     private const int FileMode = 0b100_100_000;
 
     /// <summary>Returns the stage of a pod or of a pod template.</summary>
     public static TlsStage StageOf(IMetadata<V1ObjectMeta>? pod) =>
         Enum.TryParse<TlsStage>(pod?.GetLabel(ClusterLabels.Tls), ignoreCase: true, out var stage) ? stage : TlsStage.None;
+
+    internal static bool AllowsPlaintext(V1PodTemplateSpec? template) =>
+        template?.Spec?.Containers is [{ Env: { } variables }, ..] && variables.Any(it => it.Name == NodeImage.VariableOf(AllowPlain));
 
     internal static void AddTo(V1PodTemplateSpec template, PodIdentity identity, TlsStage stage)
     {
@@ -78,7 +95,7 @@ public static class PodTls
             ("web-password-file", $"{Folder}/{ClusterSecrets.PasswordKey}"),
             ("client-cert-auth", isClient ? "true" : null),
             ("client-cert-optional", isClient ? "true" : null),
-            ("allow-plain", stage == TlsStage.Moving ? "client,peer,web" : plaintextPorts),
+            (AllowPlain, stage == TlsStage.Moving ? "client,peer,web" : plaintextPorts),
         ];
 
         // The web UI shows the name without TLS too. Older nodes do not get it, because that would restart them for nothing.

@@ -44,7 +44,10 @@ internal sealed record RecoveryRecord(string Outage, int Generation, int FirstLe
 
     /// <summary>Drops what the status remembers of the former cluster, so that the new one forms as any does.</summary>
     public PaxosCluster WithoutFormerStatus(PaxosCluster cluster) => cluster.Status.ClusterId == FormerCluster
-        ? cluster with { Status = new ClusterStatus { Restore = cluster.Status.Restore, Defaults = cluster.Status.Defaults } }
+        ? cluster with
+        {
+            Status = new() { Restore = cluster.Status.Restore, Defaults = cluster.Status.Defaults, Security = cluster.Status.Security },
+        }
         : cluster;
 
     public void AddTo(V1ObjectMeta metadata) =>

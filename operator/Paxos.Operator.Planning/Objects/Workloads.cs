@@ -13,14 +13,14 @@ internal static class Workloads
     /// <summary>A placeholder for the size that <see cref="FitClaimTemplate"/> sets, so that a resize does not change the hash.</summary>
     private const string PlaceholderSize = "1Gi";
 
-    public static V1StatefulSet Acceptor(PaxosCluster cluster, PodIdentity identity, AcceptorLayout layout, TlsStage tls) =>
-        Build(cluster, identity, ObjectMetadata.Selector(cluster, identity.Role, identity.Name), replicas: 1, layout, tls);
+    public static V1StatefulSet Acceptor(PaxosCluster cluster, PodIdentity identity, AcceptorLayout layout, PodSecurity security) =>
+        Build(cluster, identity, ObjectMetadata.Selector(cluster, identity.Role, identity.Name), replicas: 1, layout, security);
 
     /// <summary>Returns the StatefulSet that all nodes of a role share. Only acceptors have one each.</summary>
-    public static V1StatefulSet Shared(PaxosCluster cluster, string role, int replicas, AcceptorLayout layout, TlsStage tls)
+    public static V1StatefulSet Shared(PaxosCluster cluster, string role, int replicas, AcceptorLayout layout, PodSecurity security)
     {
-        var workload = Build(
-            cluster, new PodIdentity(cluster.Metadata.Name, role, 1), ObjectMetadata.Selector(cluster, role), replicas, layout, tls);
+        var first = new PodIdentity(cluster.Metadata.Name, role, 1);
+        var workload = Build(cluster, first, ObjectMetadata.Selector(cluster, role), replicas, layout, security);
 
         // So the pods have the same numbers as the nodes.
         workload.Spec.Ordinals = new V1StatefulSetOrdinals { Start = role == NodeNames.Learner ? layout.FirstLearner : 1 };
@@ -55,8 +55,12 @@ internal static class Workloads
     }
 
     private static V1StatefulSet Build(
-        PaxosCluster cluster, PodIdentity identity, Dictionary<string, string> selector, int replicas, AcceptorLayout layout, TlsStage tls)
-        => new()
+        PaxosCluster cluster,
+        PodIdentity identity,
+        Dictionary<string, string> selector,
+        int replicas,
+        AcceptorLayout layout,
+        PodSecurity security) => new()
         {
             ApiVersion = "apps/v1",
             Kind = "StatefulSet",
@@ -71,7 +75,7 @@ internal static class Workloads
                 // Users roll back by changing the resource, so the history is not used.
                 RevisionHistoryLimit = 1,
                 Selector = new V1LabelSelector { MatchLabels = selector },
-                Template = NodePod.Template(cluster, identity, layout, tls),
+                Template = NodePod.Template(cluster, identity, layout, security),
             },
         };
 }

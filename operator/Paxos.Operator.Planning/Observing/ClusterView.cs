@@ -4,6 +4,7 @@ using Paxos.Operator.Api;
 using Paxos.Operator.Api.Nodes;
 using Paxos.Operator.Api.Resource;
 using Paxos.Operator.Planning.Objects;
+using Paxos.Operator.Planning.Rules;
 
 namespace Paxos.Operator.Planning.Observing;
 
@@ -37,13 +38,12 @@ public sealed partial class ClusterView
         var restore = HasProvisionalCredentials ? null : Restore;
         var status = cluster.Status with { Restore = restore, Backup = new() { SuspendedSince = ArchiveSuspendedSince } };
 
-        // For pods, authentication means only that they create root.
         PodsCreateRoot = RootSecretMount.IsWanted(cluster, observed);
-        var auth = cluster.Spec.Auth with { Enabled = PodsCreateRoot };
-        var forPods = cluster with { Status = status, Spec = cluster.Spec with { Auth = auth } };
+        var security = new PodSecurity(TlsStage, PodsCreateRoot, HasUsers: PodsCreateRoot || cluster.Security!.Record.Auth.Enabled);
+        var forPods = cluster with { Status = status, Spec = ExposureRule.Restrict(cluster, observed) };
         var layout = Membership.Layout with { FirstLearner = Learners.First };
         Desired = DesiredObjects.Build(
-            RecoveryPods.WithSource(forPods, Recovery), ClusterId, Learners.Replicas, layout, TlsStage, observed.OperatorNamespace);
+            RecoveryPods.WithSource(forPods, Recovery), ClusterId, Learners.Replicas, layout, security, observed.OperatorNamespace);
         Nodes = BuildNodeViews();
         Leader = FindLeader();
         Replica = ReplicaView.Of(cluster, OfRole(NodeNames.Client));
@@ -96,11 +96,13 @@ public sealed partial class ClusterView
 
     /// <summary>
     /// The client node through which users are managed. Null if the operator does not manage authentication (it owns no Secret for root),
-    /// there is no leader, a pod has no TLS yet, or the cluster is a replica that may lack its source's users.
+    /// there is no leader, a pod has no TLS yet, or the cluster is a replica that may lack its source's users. Nodes refuse to disable
+    /// authentication until they have restarted with the setting <c>insecure</c>, so it is also null until then.
     /// </summary>
     public NodeView? AccessNode => Observed.Secrets.Own(Observed.Secrets.Names.Root) is not null && Leader is not null
         && Replica is { MayBeReadOnly: false } or { Report: { Healthy: true, State: not NodeReplica.Copying } }
         && Observed.ActivePods.All(pod => PodTls.StageOf(pod) != TlsStage.None)
+        && !(Cluster.Spec.IsOpen && NodeVersion.IsAtLeast(Cluster, NodeVersion.ClosedClusters) && Nodes.Any(node => node.IsOutdated))
             ? OfRole(NodeNames.Client).FirstOrDefault(node => node is { IsReady: true, IsResponding: true })
             : null;
 

@@ -14,8 +14,10 @@ namespace Paxos.Operator.Planning.Observing;
 public static class TlsMove
 {
     /// <summary>Whether the cluster needs certificates: it is to have TLS, or still has it.</summary>
-    public static bool HasTls(PaxosCluster cluster, ObservedState observed) =>
-        cluster.Spec.Tls.IsEnabled || StagesOf(observed).Any(stage => stage != TlsStage.None);
+    public static bool HasTls(PaxosCluster cluster, ObservedState observed) => cluster.Spec.Tls.IsEnabled || HasBegun(observed);
+
+    /// <summary>Whether a pod or a template has certificates.</summary>
+    internal static bool HasBegun(ObservedState observed) => StagesOf(observed).Any(stage => stage != TlsStage.None);
 
     internal static TlsStage Decide(PaxosCluster cluster, ObservedState observed)
     {

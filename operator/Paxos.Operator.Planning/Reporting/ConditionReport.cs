@@ -2,6 +2,7 @@ using Paxos.Operator.Api.Nodes;
 using Paxos.Operator.Api.Resource;
 using Paxos.Operator.Api.Validation;
 using Paxos.Operator.Planning.Actions;
+using Paxos.Operator.Planning.Objects;
 using Paxos.Operator.Planning.Observing;
 using Paxos.Operator.Planning.Rules;
 using Paxos.Operator.Planning.Switching;
@@ -242,6 +243,18 @@ public static class ConditionReport
         advice.AddRange(cluster.Spec.PreferredLeaders
             .Where(name => !NodeSettings.WithSuccessors(cluster.Spec, [name]).Intersect(proposers).Any())
             .Select(name => $"spec.preferredLeaders lists {name}, which was removed without a successor."));
+        advice.AddRange(cluster.Security!.Kept.Select(section =>
+            $"{section} is left out, so what it last had applies, as status.security.record shows. Put it back to change that."));
+        if (cluster.Spec is { Insecure: true, IsOpen: false })
+        {
+            advice.Add("spec.insecure has no effect while the cluster has users. Remove it, or set spec.auth.enabled: false.");
+        }
+
+        if (cluster.Spec.Tls.ValidityDays > CertificateTimes.DaysMax)
+        {
+            advice.Add($"spec.tls.validityDays counts as {CertificateTimes.DaysMax} on Kubernetes, where certificates are renewed.");
+        }
+
         if (cluster.Spec.Publish.WebFrom is not null || cluster.Spec.Publish.ClientFrom is not null)
         {
             advice.Add("spec.publish has no effect on Kubernetes. Use spec.clients.service to expose the cluster.");

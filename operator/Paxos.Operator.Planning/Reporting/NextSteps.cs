@@ -102,6 +102,8 @@ public static class NextSteps
         [Reasons.NotServing] = $"Follow the condition's message. To list the pods: kubectl get pods {Selector} -o wide.",
         [Reasons.ActionFailed] = "Remove the obstacle, such as a quota (kubectl get resourcequota -n {namespace}) or an object with the "
             + "same name that belongs to somebody else. The operator tries again automatically.",
+        [Reasons.SecurityRefused] = "Correct spec.tls or spec.auth, or set spec.insecure: true. Nothing is changed until then.",
+        [Reasons.ExposureHeld] = "Enable TLS and users, or set spec.insecure: true.",
         [Reasons.SecretsForbidden] = "Install the operator's chart with secrets: true. Nothing is changed until then.",
         [Reasons.SecretUnusable] = "Correct the Secret that the message names: kubectl get secrets -n {namespace}. The operator reads it "
             + "again automatically, and nodes keep their current credentials until then.",

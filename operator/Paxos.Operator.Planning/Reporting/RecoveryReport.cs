@@ -31,6 +31,7 @@ internal static class RecoveryReport
             Phase = Reasons.Recovering,
             Restore = view.Cluster.Status.Restore,
             Defaults = view.Cluster.Status.Defaults,
+            Security = RecordedDefaults.ToStatus(view),
             Recovery = recovery,
             Conditions = conditions.All,
         };

@@ -38,6 +38,7 @@ public static class StatusReport
             Backup = ArchiveConditions.BuildStatus(view),
             Restore = view.Restore is { } restore ? restore with { NewSecrets = CredentialRule.ListNew(view) } : null,
             Defaults = cluster.Status.Defaults,
+            Security = RecordedDefaults.ToStatus(view),
             Recovery = RecoveryReport.Build(view, plan),
             Replica = ReplicaConditions.BuildStatus(view),
             Initialized = view.IsFormed ? true : null,

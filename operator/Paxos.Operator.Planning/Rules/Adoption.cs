@@ -11,14 +11,19 @@ namespace Paxos.Operator.Planning.Rules;
 
 /// <summary>
 /// Checks that it is safe to manage the existing claims (PVCs) and nodes, which a recreated resource finds by name. Nothing is changed if
-/// the claims belong to another cluster, if spec.version does not fit their data or the running nodes, or if the operator cannot read the
-/// Secrets.
+/// the claims belong to another cluster, if spec.version does not fit their data or the running nodes, if the spec would open a closed
+/// cluster, or if the operator cannot read the Secrets.
 /// </summary>
 internal static class Adoption
 {
     /// <summary>Returns what prevents the adoption; null if nothing does.</summary>
     public static PlannedWait? Check(ClusterView view)
     {
+        if (view.Cluster.Security?.Errors is [var error, ..])
+        {
+            return Block(view, Reasons.SecurityRefused, $"{error.Text} Nothing is changed.");
+        }
+
         if (view.ClusterIds.Count > 1)
         {
             return Block(view, Reasons.ClusterIdMismatch,
@@ -45,7 +50,7 @@ internal static class Adoption
         {
             return Block(view, Reasons.SecretsForbidden,
                 $"TLS needs Secrets, which the operator may not read: {refusal.TrimEnd('.')}. "
-                + "Install the operator's Helm chart with secrets: true.");
+                + "Install the operator's Helm chart with secrets: true. A new cluster with spec.insecure: true needs none.");
         }
 
         return CheckVersionChange(view) ?? CheckFeatures(view);

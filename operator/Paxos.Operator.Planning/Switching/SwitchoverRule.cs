@@ -95,10 +95,22 @@ internal sealed class SwitchoverRule(ClusterView view, SwitchoverEvidence eviden
                 Fail($"spec.version must be {NodeVersion.Switchover} or later, and is {view.Cluster.Spec.Version}"),
             Stage.Streaming when Spec!.StatefulSet is { } name && evidence.Etcd is not { Spec.Replicas: > 0 } =>
                 Fail($"spec.replicaOf.statefulSet must name the running etcd in this namespace, and StatefulSet/{name} has no replicas"),
+            Stage.Streaming when FindLockOut() is { } cause => Fail($"its applications would be locked out, because {cause}"),
             Stage.Streaming => Say(Starting, "The switchover is requested."),
             _ => Fail($"it must follow its source first. {NodeReplica.ToSentence(evidence.Replica.Sentence)}"),
         };
     }
+
+    // Only for what the defaults have decided: an owner who names TLS or users is preparing the applications for them.
+    private string? FindLockOut() => view.Cluster switch
+    {
+        { Security.IsByDefault: false } => null,
+        _ when view.Observed.Access?.State is { IsEnabled: false } =>
+            "the source has no users. Give it users, or set spec.insecure: true, or confirm with spec.auth.enabled: true",
+        { Spec.Tls.Clients: ClientTls.Required } when Spec!.Endpoints.All(url => url.StartsWith("http:", StringComparison.Ordinal)) =>
+            "the source speaks plaintext. Set spec.tls.clients: Optional, or confirm with spec.auth.enabled: true",
+        _ => null,
+    };
 
     // The same commit may have changed the pods, or the names in the certificates.
     private string? FindObstacle(Plan plan) => evidence.Replica?.Stage switch
@@ -107,6 +119,7 @@ internal sealed class SwitchoverRule(ClusterView view, SwitchoverEvidence eviden
         null => evidence.Failure.TrimEnd('.'),
         not Stage.Streaming => null,
         _ when view.Nodes.Any(node => node.IsOutdated) => "pods are being replaced",
+        _ when view is { Cluster.Security.IsByDefault: true, Observed.Access: null or { State: null } } => "its users cannot be read",
         _ when plan.Certificates?.WaitsForNodes == true || plan.Actions.Any(it => it is WriteSecret) => "certificates are being renewed",
         _ => plan.Advice.FirstOrDefault(advice => advice.Reason == Reasons.InheritanceIncomplete)?.Message.TrimEnd('.'),
     };

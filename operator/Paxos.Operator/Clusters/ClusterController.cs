@@ -74,6 +74,7 @@ internal sealed partial class ClusterController(
         cluster = platform.ApplyTo(cluster);
         var observed = await observer.FromCacheAsync(ObjectKey.Of(entity), cluster, cancellationToken);
         var view = new ClusterView(cluster, observed, time.GetUtcNow());
+        cluster = cluster with { Spec = view.Cluster.Spec, Security = view.Cluster.Security };
         var plan = Planner.Plan(view);
         var (done, failures, advice, retryAfter) = await actions.RunAsync(cluster, observed, plan, cancellationToken);
         plan = plan with { Advice = [.. advice, .. plan.Advice] };
@@ -94,7 +95,7 @@ internal sealed partial class ClusterController(
             // This precedes the status update, because the old conditions show whether a CronJob is left to delete.
             try
             {
-                isBackingUp = await backups.ReconcileAsync(cluster with { Spec = view.Cluster.Spec }, observed, cancellationToken);
+                isBackingUp = await backups.ReconcileAsync(cluster, observed, cancellationToken);
             }
             catch (ApiServerException failure)
             {

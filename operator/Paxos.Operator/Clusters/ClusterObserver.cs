@@ -43,6 +43,7 @@ internal sealed class ClusterObserver(
             [.. pods.All.Where(pod => ClusterKinds.BelongsTo(pod, cluster))],
             withUsers: true,
             cancellationToken);
+        resource = RecordedDefaults.Apply(resource, observed);
         observed = observed with
         {
             Credentials = PromotedCondition.IsOpen(resource) && !observed.Secrets.AreProvisional(resource)
@@ -103,9 +104,15 @@ internal sealed class ClusterObserver(
             Repairs = history.RepairsOf(cluster),
             Linked = LinkedCluster.FindAll(resource, neighbours.Select(it => it.Read().Cluster)),
         };
-        if (!TlsMove.HasTls(resource, observed))
+        if (RecordedDefaults.NeedsSecrets(resource, observed)
+            && await secrets.ReadForProbesAsync(cluster, cancellationToken) is { Refusal: null } retained)
         {
-            return await QueryNodesAsync(observed, cancellationToken);
+            observed = observed with { Secrets = retained };
+        }
+
+        if (!TlsMove.HasTls(RecordedDefaults.Apply(resource, observed), observed))
+        {
+            return await QueryNodesAsync(observed with { Secrets = ObservedSecrets.None }, cancellationToken);
         }
 
         // First read the Secrets needed to connect to the nodes. The nodes' state then determines which others the planner needs.

@@ -35,6 +35,7 @@ public sealed class CelRuleTests
         ["bootstrap-conflict"] = "It is a warning, because released versions accept these resources.",
         ["replica-plaintext"] = "It is a warning, because a source may have users and no TLS.",
         ["server-names"] = "Older servers cannot parse addresses.",
+        ["auth-lost"] = "It depends on the record, which the server cannot read.",
         ["auth-off"] = "It is a warning, because users are switched off for a while without deleting the lists.",
     };
 

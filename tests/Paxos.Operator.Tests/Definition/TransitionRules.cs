@@ -24,8 +24,15 @@ internal static class TransitionRules
             findings.AddError("layout-fixed", "spec.layout", LayoutRules.ChangeRule);
         }
 
-        if (before.Status.Initialized == true
-            && old.Tls.IsEnabled != now.Tls.IsEnabled && (now.Tls.IsEnabled ? now : old).Tls.Clients != ClientTls.Optional)
+        var security = before.Status.Security;
+        var hadTls = old.Tls.Source is null ? security is { Tls: not "None" } : old.Tls.IsEnabled;
+        if (security is { Users: true } && now.Insecure != true && (now.Tls.Source == TlsSource.None || now.Auth.EnabledField == false))
+        {
+            findings.AddError("insecure", now.Tls.Source == TlsSource.None ? "spec.tls.source" : "spec.auth.enabled", "It needs the word.");
+        }
+
+        if (before.Status.Initialized == true && now.Tls.Source is not null
+            && hadTls != now.Tls.IsEnabled && (now.Tls.IsEnabled ? now : old).Tls.Clients != ClientTls.Optional)
         {
             findings.AddError("tls-step", "spec.tls.clients", "spec.tls.clients must be Optional between plaintext and TLS.");
         }

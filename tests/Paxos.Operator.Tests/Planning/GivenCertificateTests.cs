@@ -1,6 +1,7 @@
 using System.Text.Json.Nodes;
 using Paxos.Operator.Api.Certificates;
 using Paxos.Operator.Api.Resource;
+using Paxos.Operator.Planning.Actions;
 using Paxos.Operator.Planning.Objects;
 using Paxos.Operator.Planning.Observing;
 using Paxos.Operator.Tests.Objects;
@@ -40,6 +41,7 @@ public sealed class GivenCertificateTests
         var simulation = SecureClusters.Settled();
         var (authority, other, month) = (NewAuthority(simulation), NewAuthority(simulation), Month(simulation));
         simulation.Edit(spec => spec with { Tls = FromSecrets });
+        simulation.Execute(simulation.Plan());
 
         Check("must have the URI paxos://paxos/acceptor/acceptor1. It has none.", one => authority.Issue(one with { Uris = [] }, month));
         Check("usage server and client. It has Server.", one => authority.Issue(one with { Usages = CertificateUsages.Server }, month));
@@ -82,21 +84,57 @@ public sealed class GivenCertificateTests
         var requests = simulation.Objects.OfType<CertManagerCertificate>().ToList();
         Golden.Check("Paxos.Operator.Tests/Objects/Golden/cert-manager.yaml", DesiredObjects.ToYaml([requests[0], requests[^1]]));
 
-        foreach (var authority in new[] { NewAuthority(simulation), NewAuthority(simulation) })
-        {
-            foreach (var spec in requests.Select(request => request.Spec!))
-            {
-                var usages = Texts(spec["usages"]).Contains("client auth") ? CertificateUsages.Both : CertificateUsages.Server;
-                var pair = authority.Issue(new((string)spec["commonName"]!, usages) { Uris = Texts(spec["uris"]) }, Month(simulation));
-                simulation.Secrets.Give(
-                    (string)spec["secretName"]!, ("tls.crt", pair.Certificate), ("tls.key", pair.Key), ("ca.crt", authority.Certificate));
-            }
+        var authority = IssueRequested(simulation);
+        simulation.RunWithoutRestart();
 
-            simulation.RunWithoutRestart();
-            AssertSignedBy(simulation, authority);
-            Assert.True(simulation.Secrets.All["paxos-trust"].Bundle("ca.crt").Has(authority.Facts));
-            Assert.False(simulation.Loaded("trusted-ca-file").Has(authority.Facts));
+        AssertSignedBy(simulation, authority);
+        Assert.True(simulation.Secrets.All["paxos-trust"].Bundle("ca.crt").Has(authority.Facts));
+        Assert.False(simulation.Loaded("trusted-ca-file").Has(authority.Facts));
+    }
+
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    [Trait("Area", "slow")]
+    public void Applications_get_a_third_of_a_life_to_load_a_CA_that_cert_manager_has_renewed(bool drops)
+    {
+        var simulation = SecureClusters.Empty(
+            new() { Source = TlsSource.CertManager, IssuerRef = new() { Name = "corp" }, ValidityDays = 30 });
+        simulation.Run(passes: 7);
+        var old = IssueRequested(simulation);
+        simulation.RunWithoutRestart();
+        var request = simulation.Find<CertManagerCertificate>("paxos-client-issued").Spec!;
+        Assert.Equal($"{22 * 24}h0m0s", (string?)request["renewBefore"]);
+
+        simulation.Now += TimeSpan.FromDays(8);
+        var renewed = IssueRequested(simulation, "renewed");
+        simulation.RunWithoutRestart(Reasons.AuthorityChanging);
+        simulation.Now += TimeSpan.FromDays(9.9);
+        simulation.RunWithoutRestart(Reasons.AuthorityChanging);
+
+        AssertSignedBy(simulation, renewed);
+        Assert.All(simulation.Loaded("cert-file"), one => Assert.Equal(old.Facts.Subject, one.Issuer));
+        Assert.All([old, renewed], one => Assert.True(simulation.Secrets.All["paxos-trust"].Bundle("ca.crt").Has(one.Facts)));
+
+        simulation.AskForAuthority(drops ? "drop" : "");
+        simulation.Now += TimeSpan.FromDays(drops ? 0 : 0.2);
+        simulation.RunWithoutRestart();
+        Assert.All(simulation.Loaded("cert-file"), one => Assert.Equal(renewed.Facts.Subject, one.Issuer));
+    }
+
+    // Does what cert-manager does, with a new CA.
+    private static CertificateAuthority IssueRequested(SimulatedCluster simulation, string name = "corp")
+    {
+        var authority = CertificateAuthority.Create(name, Month(simulation));
+        foreach (var spec in simulation.Objects.OfType<CertManagerCertificate>().Select(request => request.Spec!))
+        {
+            var usages = Texts(spec["usages"]).Contains("client auth") ? CertificateUsages.Both : CertificateUsages.Server;
+            var pair = authority.Issue(new((string)spec["commonName"]!, usages) { Uris = Texts(spec["uris"]) }, Month(simulation));
+            simulation.Secrets.Give(
+                (string)spec["secretName"]!, ("tls.crt", pair.Certificate), ("tls.key", pair.Key), ("ca.crt", authority.Certificate));
         }
+
+        return authority;
 
         static string[] Texts(JsonNode? list) => [.. list?.AsArray().GetValues<string>() ?? []];
     }

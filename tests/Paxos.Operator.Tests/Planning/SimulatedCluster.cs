@@ -36,6 +36,8 @@ internal sealed class SimulatedCluster
 
     public SimulatedSecrets Secrets => field ??= new(this);
 
+    public SimulatedClosure Closure => field ??= new(this);
+
     public SimulatedBucket Bucket { get; set; } = new();
 
     /// <summary>Why a learner refuses to start with an empty store; null if it does not.</summary>
@@ -112,9 +114,18 @@ internal sealed class SimulatedCluster
     };
 
     /// <summary>The planner's input.</summary>
-    public ObservedState Observe() => ObserveNodes() is var observed && NodeArchive.ReadsCredentials(Cluster.Spec)
-        ? observed with { Credentials = Bucket.Exchange(new ClusterView(Cluster, observed, Now)) }
-        : observed;
+    public ObservedState Observe()
+    {
+        var observed = ObserveNodes();
+        if (Access is not null && new ClusterView(Cluster, observed, Now).AccessNode is not null)
+        {
+            observed = observed with { Access = new("paxos-client-1", Access) };
+        }
+
+        return NodeArchive.ReadsCredentials(RecordedDefaults.Apply(Cluster, observed).Spec)
+            ? observed with { Credentials = Bucket.Exchange(new ClusterView(Cluster, observed, Now)) }
+            : observed;
+    }
 
     private ObservedState ObserveNodes() => new()
     {
@@ -125,7 +136,6 @@ internal sealed class SimulatedCluster
         SourceSecrets = new(Secrets.Names, Secrets.All),
         PredecessorServices = PredecessorServices,
         Linked = LinkedCluster.FindAll(Cluster, Neighbours),
-        Access = Access is null ? null : new("paxos-client-1", Access),
         Acceptors = Pods.Values.Any(pod => pod.Node == Leader && pod.IsResponding && NodeVersion.CanReconfigure(pod.Version))
             ? Acceptors.Report(ClusterId)
             : null,
@@ -213,6 +223,7 @@ internal sealed class SimulatedCluster
                 ElectLeader(delete.Node);
                 break;
             case ChangeAccess change when AppliesAccess && Access is not null:
+                Closure.CheckChange(change.Changes);
                 Access = change.Changes.Aggregate(Access, SimulatedUsers.Apply);
                 break;
             case RequestLeadershipTransfer hand:
@@ -296,10 +307,12 @@ internal sealed class SimulatedCluster
         }
 
         Secrets.Mount();
+        Closure.Check();
         if (!IsFormed && Pods.Count > 0 && Pods.Values.All(pod => pod.Role != NodeNames.Acceptor || HasStarted(pod)))
         {
             IsFormed = true;
             Acceptors.Form();
+            Closure.Found();
         }
 
         if (IsFormed && (Leader is null || !Pods.Values.Any(pod => pod.Node == Leader && pod.IsRunning)))

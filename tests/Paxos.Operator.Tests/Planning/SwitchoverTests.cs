@@ -15,7 +15,7 @@ public sealed class SwitchoverTests
 {
     private const string Move = nameof(PointService);
 
-    private readonly SimulatedCluster simulation = SimulatedClusters.Settled(NodeLayout.Separate);
+    private SimulatedCluster simulation = SimulatedClusters.Settled(NodeLayout.Separate);
     private ReplicaInfo? replica = new() { Stage = Stage.Streaming, FenceMillisecondsLeft = 30_000 };
     private V1StatefulSet? etcd;
     private SwitchoverRequest request;
@@ -178,6 +178,29 @@ public sealed class SwitchoverTests
         simulation.Edit(spec => spec with { ReplicaOf = spec.ReplicaOf! with { StatefulSet = "ectd", Promote = true } });
 
         Expect(PromotedCondition.Failed);
+    }
+
+    [Theory]
+    [InlineData("https", true, null, PromotedCondition.Starting)]
+    [InlineData("https", false, null, PromotedCondition.Failed)]
+    [InlineData("http", true, null, PromotedCondition.Failed)]
+    [InlineData("http", false, true, PromotedCondition.Starting)]
+    public void The_defaults_lock_no_application_of_an_open_source_out(string scheme, bool hasUsers, bool? enabled, string expected)
+    {
+        simulation = SimulatedClusters.Empty(spec => spec with
+        {
+            Version = "0.9.0",
+            Auth = new() { EnabledField = enabled },
+            ReplicaOf = new() { Endpoints = [$"{scheme}://etcd1:2379"] },
+        });
+        simulation.Replicas["client1"] = ReplicaTests.Streaming;
+        simulation.Access = SimulatedUsers.None with { IsEnabled = hasUsers };
+        simulation.Run();
+
+        Ask(true);
+
+        Expect(expected);
+        Assert.True(simulation.Cluster.Status.Security!.Users);
     }
 
     private void Ask(bool promote) => simulation.Edit(spec => spec with { ReplicaOf = spec.ReplicaOf! with { Promote = promote } });

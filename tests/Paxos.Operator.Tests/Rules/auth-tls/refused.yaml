@@ -9,4 +9,5 @@ spec:
   acceptors:
     storage:
       size: 1Gi
+  tls: {source: None}
   auth: {enabled: true}

@@ -1,0 +1,12 @@
+apiVersion: paxos.dev/v1alpha1
+kind: PaxosCluster
+metadata:
+  name: orders
+spec:
+  version: "0.9.0"
+  image:
+    repository: paxos-node
+  acceptors:
+    storage:
+      size: 1Gi
+  auth: {enabled: false}
