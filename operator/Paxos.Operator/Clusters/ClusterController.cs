@@ -24,6 +24,7 @@ internal sealed partial class ClusterController(
     ActionRunner actions,
     BackupReconciler backups,
     SwitchoverAdmin switchovers,
+    TeamAdmin teams,
     TransitionEvents events,
     ClusterHistory history,
     SummaryPoller healthPoller,
@@ -74,6 +75,7 @@ internal sealed partial class ClusterController(
         cluster = platform.ApplyTo(cluster);
         var observed = await observer.FromCacheAsync(ObjectKey.Of(entity), cluster, cancellationToken);
         var view = new ClusterView(cluster, observed, time.GetUtcNow());
+        cluster = cluster with { Spec = view.Cluster.Spec, Security = view.Cluster.Security };
         var plan = Planner.Plan(view);
         var (done, failures, advice, retryAfter) = await actions.RunAsync(cluster, observed, plan, cancellationToken);
         plan = plan with { Advice = [.. advice, .. plan.Advice] };
@@ -86,6 +88,13 @@ internal sealed partial class ClusterController(
             plan = plan with { Promoted = step.Promoted };
         }
 
+        // Writes pause during a switchover, so it does not wait for other namespaces.
+        if (!PromotedCondition.IsOpen(plan.Promoted))
+        {
+            var (copied, obstacles) = await teams.ReconcileAsync(ObjectKey.Of(entity), view, cancellationToken);
+            (done, plan) = ([.. done, .. copied], plan with { Advice = [.. plan.Advice, .. obstacles] });
+        }
+
         LogSteps(ObjectKey.Of(entity).ToString(), done);
         await events.PublishActionsAsync(entity, done, cancellationToken);
         var isBackingUp = false;
@@ -94,7 +103,7 @@ internal sealed partial class ClusterController(
             // This precedes the status update, because the old conditions show whether a CronJob is left to delete.
             try
             {
-                isBackingUp = await backups.ReconcileAsync(cluster with { Spec = view.Cluster.Spec }, observed, cancellationToken);
+                isBackingUp = await backups.ReconcileAsync(cluster, observed, cancellationToken);
             }
             catch (ApiServerException failure)
             {
@@ -125,6 +134,8 @@ internal sealed partial class ClusterController(
         history.Forget(ObjectKey.Of(entity));
         return Task.FromResult(ReconciliationResult.Success());
     }
+
+    public Task CleanUpAsync(ObjectKey key, CancellationToken cancellationToken) => teams.ReleaseAsync(key, cancellationToken);
 
     // Returns whether this operator manages the cluster. If status.keptBy names another operator, this one periodically asks it through
     // that field to confirm that it is alive, and takes over if it does not.
