@@ -10,7 +10,7 @@ namespace Paxos.Swarm.Rollout;
 /// <summary><c>swarm generate</c>: the services for <c>docker stack deploy</c>, and the TLS folder that they refer to.</summary>
 internal static class GeneratedStack
 {
-    /// <summary>Needs no Docker. But where this host manages the stack, the file keeps its defaults, so as not to lock or open it.</summary>
+    /// <summary>Needs no Docker. But on a manager the file keeps what the stack has, so as not to lock or open it.</summary>
     /// <exception cref="CommandFailure">The resource or the folder is refused.</exception>
     public static async Task<StackPlan> CreateAsync(
         CommandContext context, PaxosCluster resource, StackAccess access, CancellationToken cancellationToken)

@@ -102,9 +102,11 @@ internal sealed class StackCertificates(
     }
 
     /// <summary>Lets this user's paxosctl find the folder for the stack's published ports.</summary>
-    public void Remember(StackPlan stack) => new KnownStacks(context.Environment.ReadVariable).Add(
-        folder.Root,
-        [.. stack.Services.SelectMany(plan => plan.Ports).Where(port => port.Target == NodeImage.ClientPort).Select(port => port.Published)]);
+    public void Remember(StackPlan stack)
+    {
+        var ports = stack.Services.SelectMany(plan => plan.Ports).Where(port => port.Target == NodeImage.ClientPort);
+        new KnownStacks(context.Environment.ReadVariable).Add(folder.Root, [.. ports.Select(port => port.Published)]);
+    }
 
     /// <summary>Returns null if there is no folder.</summary>
     public CredentialsRecord? ReadCredentials()

@@ -37,7 +37,8 @@ internal sealed class StackDeployment(
         var cluster = planner.Cluster;
         if (options.Renews && !cluster.Spec.Tls.IsEnabled)
         {
-            throw CommandFailure.Usage($"'{Name}' has no certificates to renew. To enable TLS, set spec.tls.source to Operator and deploy.");
+            throw CommandFailure.Usage(
+                $"'{Name}' has no certificates to renew. To enable TLS, set spec.tls.source to Operator and deploy.");
         }
 
         if (options.Renews && observed.Services.Count == 0)
@@ -120,7 +121,7 @@ internal sealed class StackDeployment(
                     break;
                 case SaveRecord(var former):
                     // After an interruption between the two, the folder is known by its digest.
-                    await records.SaveAsync(record with { Security = former?.ToText() ?? record.Security }, cancellationToken);
+                    await records.SaveAsync(record with { Security = former ?? record.Security }, cancellationToken);
                     certificates?.WriteGeneration(record.Credentials!.Generation);
                     break;
                 case ChangeServices(var stage, _, var former):

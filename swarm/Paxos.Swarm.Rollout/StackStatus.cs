@@ -83,16 +83,17 @@ internal sealed class StackStatus(CommandContext context, DockerCli docker, stri
                 Table.Write(output, Titles, rows.Select(Row));
                 ServiceHealthOutput.Write(output, members.Service);
             });
-        if (replica is not null)
-        {
-            context.Printer.PrintMessage(ReplicaDescription.Describe(replica));
-        }
 
         // Later nodes say so in their summary, and know of users that were switched on by hand.
         if (services.All(service => service.IsOpen)
             && (members.Service is null || !services.Any(it => VersionSettings.HasClosedClusters(it.LabelOf(ClusterLabels.Version) ?? ""))))
         {
             context.Printer.PrintMessage("The stack is open: its resource gives it no users.");
+        }
+
+        if (replica is not null)
+        {
+            context.Printer.PrintMessage(ReplicaDescription.Describe(replica));
         }
 
         if (earliest is not null)

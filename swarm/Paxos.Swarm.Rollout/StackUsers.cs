@@ -23,6 +23,8 @@ internal sealed class StackUsers(CommandContext context, PaxosCluster cluster, S
     private readonly AuthSpec auth = cluster.Spec.Auth;
     private readonly Dictionary<string, string> passwords = new(StringComparer.Ordinal);
 
+    private string Owner => cluster.Metadata.Name;
+
     /// <summary>Reads the passwords, which are files because Swarm's secrets cannot be read. A missing one is generated.</summary>
     /// <exception cref="CommandFailure">A file has no password.</exception>
     public void PreparePasswords()
@@ -58,7 +60,7 @@ internal sealed class StackUsers(CommandContext context, PaxosCluster cluster, S
         {
             var client = new AccessClient(channel.Invoker, passwords) { JustSet = justSet };
             var state = await client.ReadAsync(auth, cancellationToken);
-            var changes = AccessChange.Between(state, auth, cluster.Metadata.Name);
+            var changes = AccessChange.Between(state, auth, Owner);
             foreach (var change in changes)
             {
                 if (!change.IsBookkeeping)
@@ -75,7 +77,7 @@ internal sealed class StackUsers(CommandContext context, PaxosCluster cluster, S
                 await client.ApplyAsync(change, cancellationToken);
             }
 
-            var others = new AccessOwnership(state, auth, cluster.Metadata.Name).UsersOfOthers.Select(mark => mark.Name).Distinct().ToList();
+            var others = new AccessOwnership(state, auth, Owner).UsersOfOthers.Select(mark => mark.Name).Distinct().ToList();
             if (auth.Enabled && justSet.Length == 0 && others.Count > 0)
             {
                 print($"Users: another resource created {PrintableText.FromText(string.Join(", ", others))}, who keep their access. List "
@@ -121,7 +123,8 @@ internal sealed class StackUsers(CommandContext context, PaxosCluster cluster, S
     private void DeleteFiles(string user)
     {
         var folder = access.OpenFolder();
-        string[] files = [Path.Combine(folder.Root, Folder, GeneratedFileOf(user)), folder.User(user).CertificateFile, folder.User(user).KeyFile];
+        var pair = folder.User(user);
+        string[] files = [Path.Combine(folder.Root, Folder, GeneratedFileOf(user)), pair.CertificateFile, pair.KeyFile];
         files.Where(file => !user.Contains('/') && File.Exists(file)).ToList().ForEach(File.Delete);
     }
 }

@@ -17,15 +17,13 @@ internal static class KeptSettings
     /// <summary>The variable with the seeds: the acceptors that a starting node contacts first.</summary>
     private const string Seeds = "PAXOS_ACCEPTORS";
 
-    /// <summary>Returns the desired service with the running one's volume and its labels, join-only setting and list of acceptors.</summary>
+    /// <summary>Returns the desired service with the running one's volume, volume labels, join-only setting and acceptors.</summary>
     /// <param name="running">The service's <c>Spec</c> as <c>docker service inspect</c> shows it.</param>
     public static ServicePlan Keep(this ServicePlan desired, JsonNode running)
     {
         var labels = MountOf(running)?["VolumeOptions"]?["Labels"];
-        desired = desired with
-        {
-            VolumeMarks = StackMarks.Names.Where(name => labels?[name] is not null).ToDictionary(name => name, name => (string)labels![name]!),
-        };
+        var marks = StackMarks.Names.Where(name => labels?[name] is not null);
+        desired = desired with { VolumeMarks = marks.ToDictionary(name => name, name => (string)labels![name]!) };
         if (desired.Role == NodeNames.Acceptor)
         {
             desired = desired.OnVolume(VolumeOf(running, desired.Cluster));

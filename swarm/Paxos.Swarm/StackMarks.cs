@@ -28,9 +28,9 @@ internal static class StackMarks
     }
 
     /// <summary>Returns a stack whose users are being switched on or off. Until that is done, its labels record what it had.</summary>
-    public static StackPlan WhileUsersSwitch(this StackPlan stack, SecurityRecord former)
+    public static StackPlan WhileUsersSwitch(this StackPlan stack, string former)
     {
-        KeyValuePair<string, string>[] labels = [new(ServicePlan.AuthLabel, "enabled"), new(SecurityRecord.Mark, former.ToText())];
+        KeyValuePair<string, string>[] labels = [new(ServicePlan.AuthLabel, "enabled"), new(SecurityRecord.Mark, former)];
         var services = stack.Services.Select(plan => plan with { ServiceLabels = ClusterLabels.Merge(plan.ServiceLabels, labels) });
         return stack with { Services = [.. services] };
     }

@@ -149,8 +149,10 @@ public sealed class ClosedStackTests
             }
 
             var hasTls = !swarm.Stages.Contains(TlsStage.Off);
-            Assert.True(hadUsers == swarm.HasUsers || (hadUsers ? fields.StartsWith("insecure", StringComparison.Ordinal) : fields == Close), $"{step}: {fields}");
-            Assert.True(hadTls == hasTls || (hadTls ? fields.Contains("None", StringComparison.Ordinal) : fields == Close), $"{step}: {fields}");
+            var mayEndUsers = fields.StartsWith("insecure", StringComparison.Ordinal);
+            var mayEndTls = fields.Contains("None", StringComparison.Ordinal);
+            Assert.True(hadUsers == swarm.HasUsers || (hadUsers ? mayEndUsers : fields == Close), $"Step {step} switches users: {fields}");
+            Assert.True(hadTls == hasTls || (hadTls ? mayEndTls : fields == Close), $"Step {step} switches TLS: {fields}");
             Assert.Equal(version == "0.9.0" && !(hasTls && swarm.HasUsers), swarm.IsInsecure);
         }
     }

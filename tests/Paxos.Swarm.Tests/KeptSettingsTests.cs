@@ -30,6 +30,6 @@ public sealed class KeptSettingsTests
     {
         var cluster = new StackCase("documented").Read();
         var spec = cluster.Spec with { Acceptors = cluster.Spec.Acceptors with { Replicas = count } };
-        return ServiceBuilder.Build(cluster with { Spec = spec }, "acceptor", 1, webPort: null);
+        return StackGenerator.Generate(cluster with { Spec = spec }).Services.Single(plan => plan.Name == "acceptor1");
     }
 }

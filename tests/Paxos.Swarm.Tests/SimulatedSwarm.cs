@@ -67,7 +67,8 @@ internal sealed class SimulatedSwarm(NodeLayout layout = NodeLayout.Separate)
     /// <summary>Replaces the image of every service, as <c>swarm upgrade</c> does.</summary>
     public void Upgrade(string version) => plans =
     [
-        .. plans.Zip(Observe().Services, (plan, service) => (Plan: plan, Change: VersionSettings.Change(version, service.Variables, service.IsOpen)))
+        .. plans.Zip(Observe().Services)
+            .Select(it => (Plan: it.First, Change: VersionSettings.Change(version, it.Second.Variables, it.Second.IsOpen)))
             .Select(it => it.Plan with
             {
                 Image = $"{ImageName.Repository(it.Plan.Image)}:{version}",
@@ -99,7 +100,7 @@ internal sealed class SimulatedSwarm(NodeLayout layout = NodeLayout.Separate)
         var difference = new StackDifference(plan.Stack, planner.Kept, Hosts);
         var (led, source) = options.Recovery is null ? (Led, Serving) : (null, null);
         var security = Record.Security;
-        Record = Record with { Security = plan.Steps.OfType<SaveRecord>().Single().Former?.ToText() ?? security };
+        Record = Record with { Security = plan.Steps.OfType<SaveRecord>().Single().Former ?? security };
         var changes = plan.Steps.Where(step => step is ChangeServices or StartFromSnapshot or SetUsers).ToList();
         changes.Take(changesMax).ToList().ForEach(step => Take(step, difference.Stack, planner.Cluster.Spec.Auth));
         Settle(led, DiskRules.CanMoveLearners(difference, observed) ? source : null);

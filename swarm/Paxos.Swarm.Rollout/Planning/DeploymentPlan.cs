@@ -1,4 +1,3 @@
-using Paxos.Operator.Api.Nodes;
 using Paxos.Swarm.Rollout.Docker;
 
 namespace Paxos.Swarm.Rollout.Planning;
@@ -48,12 +47,12 @@ internal sealed record WriteFolder(string Root, IReadOnlyList<string> Issued)
 internal sealed record RemoveServices()
     : DeploymentStep("Stop and remove the former nodes. Their volumes, the network and the secrets stay.");
 
-/// <param name="Former">The TLS and users to record instead, because users are still to be switched on or off.</param>
-internal sealed record SaveRecord(SecurityRecord? Former = null) : DeploymentStep;
+/// <param name="Former">The <see cref="StackRecord.Security"/> to record while users are still to be switched on or off.</param>
+internal sealed record SaveRecord(string? Former = null) : DeploymentStep;
 
 /// <summary>Brings all services to the desired stack with this stage of TLS, and waits until they are ready.</summary>
 /// <param name="Former">As in <see cref="SaveRecord"/>, for the labels.</param>
-internal sealed record ChangeServices(TlsStage Stage, IReadOnlyList<string> Lines, SecurityRecord? Former = null) : DeploymentStep(Lines);
+internal sealed record ChangeServices(TlsStage Stage, IReadOnlyList<string> Lines, string? Former = null) : DeploymentStep(Lines);
 
 /// <summary>Starts a new cluster's services, brings a learner the snapshot, and waits until they are ready.</summary>
 internal sealed record StartFromSnapshot(TlsStage Stage, IReadOnlyList<string> Lines) : DeploymentStep(Lines);

@@ -59,10 +59,10 @@ internal sealed class DeploymentPlanner
     private bool DisablesUsers => !Cluster.Spec.Auth.Enabled && (former?.Auth.Enabled == true || Kept.Any(service => service.HasUsers));
 
     // What is recorded until users are switched, so that a revert after an interruption neither locks nor opens the store.
-    private SecurityRecord? Interim => former switch
+    private string? Interim => former switch
     {
-        { Auth.Enabled: false } when Cluster.Spec.Auth.Enabled => former with { Tls = Cluster.Security!.Record.Tls },
-        _ => DisablesUsers ? former : null,
+        { Auth.Enabled: false } when Cluster.Spec.Auth.Enabled => (former with { Tls = Cluster.Security!.Record.Tls }).ToText(),
+        _ => DisablesUsers ? former?.ToText() : null,
     };
 
     private int Recoveries => (known?.Recoveries ?? 0) + (options.Recovery is null ? 0 : 1);

@@ -13,7 +13,7 @@ internal static class StackDefaults
 {
     /// <summary>Returns the resource with what it leaves out, and what was recorded before; that is null for a new stack.</summary>
     /// <param name="known">Null if no store is known.</param>
-    /// <exception cref="CommandFailure">The resource would open a closed stack without saying so, or what the stack has is unknown.</exception>
+    /// <exception cref="CommandFailure">The resource would open the stack without saying so, or what that has is unknown.</exception>
     public static (PaxosCluster Cluster, SecurityRecord? Former) Apply(PaxosCluster cluster, StackObservation observed, StackRecord? known)
     {
         var isNew = known is null && observed.FindVolume(cluster.Metadata.Name) is null;

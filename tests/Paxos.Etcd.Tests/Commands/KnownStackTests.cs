@@ -35,7 +35,9 @@ public sealed class KnownStackTests(SecuredNode node) : IClassFixture<SecuredNod
     {
         Known.Add(node.Folder.Root, [Port]);
 
-        Assert.Contains("certificate none", await RunAsync($"--endpoints {node.Endpoint} {options} --debug get a"), StringComparison.Ordinal);
+        var text = await RunAsync($"--endpoints {node.Endpoint} {options} --debug get a");
+
+        Assert.Contains("certificate none", text, StringComparison.Ordinal);
     }
 
     [Fact]

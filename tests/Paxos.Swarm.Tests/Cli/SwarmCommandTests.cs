@@ -56,7 +56,8 @@ public sealed class SwarmCommandTests : IDisposable
         Assert.All(YamlJson.Read(output).Single()["services"]!.AsObject(), service =>
         {
             var variables = service.Value!["environment"]!.AsObject();
-            Assert.Equal(service.Key.StartsWith("client", StringComparison.Ordinal), variables.ContainsKey("PAXOS_INITIAL_ROOT_PASSWORD_FILE"));
+            var isClient = service.Key.StartsWith("client", StringComparison.Ordinal);
+            Assert.Equal(isClient, variables.ContainsKey("PAXOS_INITIAL_ROOT_PASSWORD_FILE"));
             Assert.True(variables.ContainsKey("PAXOS_PEER_CERT_FILE") && variables.ContainsKey("PAXOS_PUBLIC_PAGES"));
             Assert.False(variables.ContainsKey("PAXOS_INSECURE") || variables.ContainsKey("PAXOS_ALLOW_PLAIN"));
         });
@@ -79,8 +80,9 @@ public sealed class SwarmCommandTests : IDisposable
     public async Task The_resource_may_come_from_standard_input_and_the_stack_may_be_JSON()
     {
         var input = await File.ReadAllTextAsync(Sample);
+        var tls = Path.Combine(folder, "tls");
 
-        var (exitCode, output, _) = await ReadingAsync(input, "swarm", "generate", "-f", "-", "-o", "json", "--tls-folder", $"{folder}/tls");
+        var (exitCode, output, _) = await ReadingAsync(input, "swarm", "generate", "-f", "-", "-o", "json", "--tls-folder", tls);
 
         Assert.Equal(0, exitCode);
         using var document = JsonDocument.Parse(output);

@@ -28,6 +28,7 @@ services:
       PAXOS_GOSSIP_SUSPICION_MULTIPLIER: "4"
       PAXOS_LOG_LEVEL: information
       PAXOS_LOG_FORMAT: text
+      PAXOS_PUBLIC_PAGES: "true"
     networks:
     - nodes
     ports:
@@ -67,7 +68,9 @@ services:
         paxos.dev/role: proposer
         paxos.dev/node: proposer1
         paxos.dev/version: "0.9.0"
+        paxos.dev/auth: enabled
         paxos.dev/defaults: "0.9"
+        paxos.dev/security: "{\"tls\":{\"source\":\"Operator\"},\"auth\":{\"enabled\":true},\"defaultUser\":true}"
       resources:
         limits:
           memory: "512M"
@@ -113,6 +116,7 @@ services:
       PAXOS_GOSSIP_SUSPICION_MULTIPLIER: "4"
       PAXOS_LOG_LEVEL: information
       PAXOS_LOG_FORMAT: text
+      PAXOS_PUBLIC_PAGES: "true"
     networks:
     - nodes
     ports:
@@ -152,7 +156,9 @@ services:
         paxos.dev/role: proposer
         paxos.dev/node: proposer2
         paxos.dev/version: "0.9.0"
+        paxos.dev/auth: enabled
         paxos.dev/defaults: "0.9"
+        paxos.dev/security: "{\"tls\":{\"source\":\"Operator\"},\"auth\":{\"enabled\":true},\"defaultUser\":true}"
       resources:
         limits:
           memory: "512M"
@@ -198,6 +204,7 @@ services:
       PAXOS_GOSSIP_SUSPICION_MULTIPLIER: "4"
       PAXOS_LOG_LEVEL: information
       PAXOS_LOG_FORMAT: text
+      PAXOS_PUBLIC_PAGES: "true"
     networks:
     - nodes
     ports:
@@ -237,7 +244,9 @@ services:
         paxos.dev/role: proposer
         paxos.dev/node: proposer3
         paxos.dev/version: "0.9.0"
+        paxos.dev/auth: enabled
         paxos.dev/defaults: "0.9"
+        paxos.dev/security: "{\"tls\":{\"source\":\"Operator\"},\"auth\":{\"enabled\":true},\"defaultUser\":true}"
       resources:
         limits:
           memory: "512M"
@@ -284,6 +293,7 @@ services:
       PAXOS_GOSSIP_SUSPICION_MULTIPLIER: "4"
       PAXOS_LOG_LEVEL: information
       PAXOS_LOG_FORMAT: text
+      PAXOS_PUBLIC_PAGES: "true"
     networks:
     - nodes
     ports:
@@ -327,7 +337,9 @@ services:
         paxos.dev/role: acceptor
         paxos.dev/node: acceptor1
         paxos.dev/version: "0.9.0"
+        paxos.dev/auth: enabled
         paxos.dev/defaults: "0.9"
+        paxos.dev/security: "{\"tls\":{\"source\":\"Operator\"},\"auth\":{\"enabled\":true},\"defaultUser\":true}"
       placement:
         constraints:
         - "node.labels.paxos.acceptor1 == true"
@@ -377,6 +389,7 @@ services:
       PAXOS_GOSSIP_SUSPICION_MULTIPLIER: "4"
       PAXOS_LOG_LEVEL: information
       PAXOS_LOG_FORMAT: text
+      PAXOS_PUBLIC_PAGES: "true"
     networks:
     - nodes
     ports:
@@ -420,7 +433,9 @@ services:
         paxos.dev/role: acceptor
         paxos.dev/node: acceptor2
         paxos.dev/version: "0.9.0"
+        paxos.dev/auth: enabled
         paxos.dev/defaults: "0.9"
+        paxos.dev/security: "{\"tls\":{\"source\":\"Operator\"},\"auth\":{\"enabled\":true},\"defaultUser\":true}"
       placement:
         constraints:
         - "node.labels.paxos.acceptor2 == true"
@@ -470,6 +485,7 @@ services:
       PAXOS_GOSSIP_SUSPICION_MULTIPLIER: "4"
       PAXOS_LOG_LEVEL: information
       PAXOS_LOG_FORMAT: text
+      PAXOS_PUBLIC_PAGES: "true"
     networks:
     - nodes
     ports:
@@ -513,7 +529,9 @@ services:
         paxos.dev/role: acceptor
         paxos.dev/node: acceptor3
         paxos.dev/version: "0.9.0"
+        paxos.dev/auth: enabled
         paxos.dev/defaults: "0.9"
+        paxos.dev/security: "{\"tls\":{\"source\":\"Operator\"},\"auth\":{\"enabled\":true},\"defaultUser\":true}"
       placement:
         constraints:
         - "node.labels.paxos.acceptor3 == true"
@@ -563,6 +581,7 @@ services:
       PAXOS_GOSSIP_SUSPICION_MULTIPLIER: "4"
       PAXOS_LOG_LEVEL: information
       PAXOS_LOG_FORMAT: text
+      PAXOS_PUBLIC_PAGES: "true"
     networks:
     - nodes
     ports:
@@ -606,7 +625,9 @@ services:
         paxos.dev/role: learner
         paxos.dev/node: learner1
         paxos.dev/version: "0.9.0"
+        paxos.dev/auth: enabled
         paxos.dev/defaults: "0.9"
+        paxos.dev/security: "{\"tls\":{\"source\":\"Operator\"},\"auth\":{\"enabled\":true},\"defaultUser\":true}"
       placement:
         constraints:
         - "node.labels.paxos.learner1 == true"
@@ -656,6 +677,7 @@ services:
       PAXOS_GOSSIP_SUSPICION_MULTIPLIER: "4"
       PAXOS_LOG_LEVEL: information
       PAXOS_LOG_FORMAT: text
+      PAXOS_PUBLIC_PAGES: "true"
     networks:
     - nodes
     ports:
@@ -699,7 +721,9 @@ services:
         paxos.dev/role: learner
         paxos.dev/node: learner2
         paxos.dev/version: "0.9.0"
+        paxos.dev/auth: enabled
         paxos.dev/defaults: "0.9"
+        paxos.dev/security: "{\"tls\":{\"source\":\"Operator\"},\"auth\":{\"enabled\":true},\"defaultUser\":true}"
       placement:
         constraints:
         - "node.labels.paxos.learner2 == true"
@@ -748,6 +772,7 @@ services:
       PAXOS_GOSSIP_SUSPICION_MULTIPLIER: "4"
       PAXOS_LOG_LEVEL: information
       PAXOS_LOG_FORMAT: text
+      PAXOS_PUBLIC_PAGES: "true"
       PAXOS_ADVERTISE_CLIENT_URLS: "http://paxos-client1:6001"
     networks:
       nodes:
@@ -794,7 +819,9 @@ services:
         paxos.dev/role: client
         paxos.dev/node: client1
         paxos.dev/version: "0.9.0"
+        paxos.dev/auth: enabled
         paxos.dev/defaults: "0.9"
+        paxos.dev/security: "{\"tls\":{\"source\":\"Operator\"},\"auth\":{\"enabled\":true},\"defaultUser\":true}"
       resources:
         limits:
           memory: "512M"
@@ -840,6 +867,7 @@ services:
       PAXOS_GOSSIP_SUSPICION_MULTIPLIER: "4"
       PAXOS_LOG_LEVEL: information
       PAXOS_LOG_FORMAT: text
+      PAXOS_PUBLIC_PAGES: "true"
       PAXOS_ADVERTISE_CLIENT_URLS: "http://paxos-client2:6001"
     networks:
       nodes:
@@ -886,7 +914,9 @@ services:
         paxos.dev/role: client
         paxos.dev/node: client2
         paxos.dev/version: "0.9.0"
+        paxos.dev/auth: enabled
         paxos.dev/defaults: "0.9"
+        paxos.dev/security: "{\"tls\":{\"source\":\"Operator\"},\"auth\":{\"enabled\":true},\"defaultUser\":true}"
       resources:
         limits:
           memory: "512M"
@@ -918,27 +948,37 @@ volumes:
       paxos.dev/cluster: paxos
       paxos.dev/role: acceptor
       paxos.dev/node: acceptor1
+      paxos.dev/defaults: "0.9"
+      paxos.dev/security: "{\"tls\":{\"source\":\"Operator\"},\"auth\":{\"enabled\":true},\"defaultUser\":true}"
   acceptor2:
     driver: local
     labels:
       paxos.dev/cluster: paxos
       paxos.dev/role: acceptor
       paxos.dev/node: acceptor2
+      paxos.dev/defaults: "0.9"
+      paxos.dev/security: "{\"tls\":{\"source\":\"Operator\"},\"auth\":{\"enabled\":true},\"defaultUser\":true}"
   acceptor3:
     driver: local
     labels:
       paxos.dev/cluster: paxos
       paxos.dev/role: acceptor
       paxos.dev/node: acceptor3
+      paxos.dev/defaults: "0.9"
+      paxos.dev/security: "{\"tls\":{\"source\":\"Operator\"},\"auth\":{\"enabled\":true},\"defaultUser\":true}"
   learner1:
     driver: local
     labels:
       paxos.dev/cluster: paxos
       paxos.dev/role: learner
       paxos.dev/node: learner1
+      paxos.dev/defaults: "0.9"
+      paxos.dev/security: "{\"tls\":{\"source\":\"Operator\"},\"auth\":{\"enabled\":true},\"defaultUser\":true}"
   learner2:
     driver: local
     labels:
       paxos.dev/cluster: paxos
       paxos.dev/role: learner
       paxos.dev/node: learner2
+      paxos.dev/defaults: "0.9"
+      paxos.dev/security: "{\"tls\":{\"source\":\"Operator\"},\"auth\":{\"enabled\":true},\"defaultUser\":true}"

@@ -202,5 +202,6 @@ spec:
       at: "2026-12-18 14:05:00 +0100 CET"
   quotas:
   - {prefix: /registry/events/, size: 256Mi}
-  page: {showKeys: true}
+  page: {showKeys: true, public: true}
+  insecure: true
   paused: true

@@ -82,8 +82,10 @@ services:
         example.com/role: orderer
         example.com/tier: store
         team: storage
+        paxos.dev/auth: enabled
         paxos.dev/quotas: enabled
         paxos.dev/defaults: "0.9"
+        paxos.dev/security: "{\"tls\":{\"source\":\"Operator\"},\"auth\":{\"enabled\":true},\"defaultUser\":true}"
       placement:
         constraints:
         - "node.labels.disk == nvme"
@@ -188,8 +190,10 @@ services:
         example.com/role: orderer
         example.com/tier: store
         team: storage
+        paxos.dev/auth: enabled
         paxos.dev/quotas: enabled
         paxos.dev/defaults: "0.9"
+        paxos.dev/security: "{\"tls\":{\"source\":\"Operator\"},\"auth\":{\"enabled\":true},\"defaultUser\":true}"
       placement:
         constraints:
         - "node.labels.disk == nvme"
@@ -294,8 +298,10 @@ services:
         example.com/role: orderer
         example.com/tier: store
         team: storage
+        paxos.dev/auth: enabled
         paxos.dev/quotas: enabled
         paxos.dev/defaults: "0.9"
+        paxos.dev/security: "{\"tls\":{\"source\":\"Operator\"},\"auth\":{\"enabled\":true},\"defaultUser\":true}"
       placement:
         constraints:
         - "node.labels.disk == nvme"
@@ -404,8 +410,10 @@ services:
         example.com/role: voter
         example.com/tier: store
         team: storage
+        paxos.dev/auth: enabled
         paxos.dev/quotas: enabled
         paxos.dev/defaults: "0.9"
+        paxos.dev/security: "{\"tls\":{\"source\":\"Operator\"},\"auth\":{\"enabled\":true},\"defaultUser\":true}"
       placement:
         constraints:
         - "node.hostname == n1"
@@ -515,8 +523,10 @@ services:
         example.com/role: voter
         example.com/tier: store
         team: storage
+        paxos.dev/auth: enabled
         paxos.dev/quotas: enabled
         paxos.dev/defaults: "0.9"
+        paxos.dev/security: "{\"tls\":{\"source\":\"Operator\"},\"auth\":{\"enabled\":true},\"defaultUser\":true}"
       placement:
         constraints:
         - "node.hostname == n2"
@@ -626,8 +636,10 @@ services:
         example.com/role: voter
         example.com/tier: store
         team: storage
+        paxos.dev/auth: enabled
         paxos.dev/quotas: enabled
         paxos.dev/defaults: "0.9"
+        paxos.dev/security: "{\"tls\":{\"source\":\"Operator\"},\"auth\":{\"enabled\":true},\"defaultUser\":true}"
       placement:
         constraints:
         - "node.hostname == n3"
@@ -737,8 +749,10 @@ services:
         example.com/role: voter
         example.com/tier: store
         team: storage
+        paxos.dev/auth: enabled
         paxos.dev/quotas: enabled
         paxos.dev/defaults: "0.9"
+        paxos.dev/security: "{\"tls\":{\"source\":\"Operator\"},\"auth\":{\"enabled\":true},\"defaultUser\":true}"
       placement:
         constraints:
         - "node.hostname == n4"
@@ -886,8 +900,10 @@ services:
         example.com/role: reader
         example.com/tier: store
         team: storage
+        paxos.dev/auth: enabled
         paxos.dev/quotas: enabled
         paxos.dev/defaults: "0.9"
+        paxos.dev/security: "{\"tls\":{\"source\":\"Operator\"},\"auth\":{\"enabled\":true},\"defaultUser\":true}"
       placement:
         constraints:
         - "node.hostname == n1"
@@ -1035,8 +1051,10 @@ services:
         example.com/role: reader
         example.com/tier: store
         team: storage
+        paxos.dev/auth: enabled
         paxos.dev/quotas: enabled
         paxos.dev/defaults: "0.9"
+        paxos.dev/security: "{\"tls\":{\"source\":\"Operator\"},\"auth\":{\"enabled\":true},\"defaultUser\":true}"
       placement:
         constraints:
         - "node.hostname == n2"
@@ -1184,8 +1202,10 @@ services:
         example.com/role: reader
         example.com/tier: store
         team: storage
+        paxos.dev/auth: enabled
         paxos.dev/quotas: enabled
         paxos.dev/defaults: "0.9"
+        paxos.dev/security: "{\"tls\":{\"source\":\"Operator\"},\"auth\":{\"enabled\":true},\"defaultUser\":true}"
       placement:
         constraints:
         - "node.hostname == n3"
@@ -1319,8 +1339,10 @@ services:
         example.com/role: door
         example.com/tier: store
         team: storage
+        paxos.dev/auth: enabled
         paxos.dev/quotas: enabled
         paxos.dev/defaults: "0.9"
+        paxos.dev/security: "{\"tls\":{\"source\":\"Operator\"},\"auth\":{\"enabled\":true},\"defaultUser\":true}"
       placement:
         constraints:
         - "node.labels.disk == nvme"
@@ -1453,8 +1475,10 @@ services:
         example.com/role: door
         example.com/tier: store
         team: storage
+        paxos.dev/auth: enabled
         paxos.dev/quotas: enabled
         paxos.dev/defaults: "0.9"
+        paxos.dev/security: "{\"tls\":{\"source\":\"Operator\"},\"auth\":{\"enabled\":true},\"defaultUser\":true}"
       placement:
         constraints:
         - "node.labels.disk == nvme"
@@ -1587,8 +1611,10 @@ services:
         example.com/role: door
         example.com/tier: store
         team: storage
+        paxos.dev/auth: enabled
         paxos.dev/quotas: enabled
         paxos.dev/defaults: "0.9"
+        paxos.dev/security: "{\"tls\":{\"source\":\"Operator\"},\"auth\":{\"enabled\":true},\"defaultUser\":true}"
       placement:
         constraints:
         - "node.labels.disk == nvme"
@@ -1721,8 +1747,10 @@ services:
         example.com/role: door
         example.com/tier: store
         team: storage
+        paxos.dev/auth: enabled
         paxos.dev/quotas: enabled
         paxos.dev/defaults: "0.9"
+        paxos.dev/security: "{\"tls\":{\"source\":\"Operator\"},\"auth\":{\"enabled\":true},\"defaultUser\":true}"
       placement:
         constraints:
         - "node.labels.disk == nvme"
@@ -1762,42 +1790,56 @@ volumes:
       paxos.dev/cluster: everything
       paxos.dev/role: acceptor
       paxos.dev/node: acceptor1
+      paxos.dev/defaults: "0.9"
+      paxos.dev/security: "{\"tls\":{\"source\":\"Operator\"},\"auth\":{\"enabled\":true},\"defaultUser\":true}"
   acceptor2:
     driver: local
     labels:
       paxos.dev/cluster: everything
       paxos.dev/role: acceptor
       paxos.dev/node: acceptor2
+      paxos.dev/defaults: "0.9"
+      paxos.dev/security: "{\"tls\":{\"source\":\"Operator\"},\"auth\":{\"enabled\":true},\"defaultUser\":true}"
   acceptor3:
     driver: local
     labels:
       paxos.dev/cluster: everything
       paxos.dev/role: acceptor
       paxos.dev/node: acceptor3
+      paxos.dev/defaults: "0.9"
+      paxos.dev/security: "{\"tls\":{\"source\":\"Operator\"},\"auth\":{\"enabled\":true},\"defaultUser\":true}"
   acceptor4:
     driver: local
     labels:
       paxos.dev/cluster: everything
       paxos.dev/role: acceptor
       paxos.dev/node: acceptor4
+      paxos.dev/defaults: "0.9"
+      paxos.dev/security: "{\"tls\":{\"source\":\"Operator\"},\"auth\":{\"enabled\":true},\"defaultUser\":true}"
   learner1:
     driver: local
     labels:
       paxos.dev/cluster: everything
       paxos.dev/role: learner
       paxos.dev/node: learner1
+      paxos.dev/defaults: "0.9"
+      paxos.dev/security: "{\"tls\":{\"source\":\"Operator\"},\"auth\":{\"enabled\":true},\"defaultUser\":true}"
   learner2:
     driver: local
     labels:
       paxos.dev/cluster: everything
       paxos.dev/role: learner
       paxos.dev/node: learner2
+      paxos.dev/defaults: "0.9"
+      paxos.dev/security: "{\"tls\":{\"source\":\"Operator\"},\"auth\":{\"enabled\":true},\"defaultUser\":true}"
   learner3:
     driver: local
     labels:
       paxos.dev/cluster: everything
       paxos.dev/role: learner
       paxos.dev/node: learner3
+      paxos.dev/defaults: "0.9"
+      paxos.dev/security: "{\"tls\":{\"source\":\"Operator\"},\"auth\":{\"enabled\":true},\"defaultUser\":true}"
 secrets:
   orders-key:
     external: true

@@ -61,7 +61,9 @@ services:
         paxos.dev/role: proposer
         paxos.dev/node: proposer1
         paxos.dev/version: "0.9.0"
+        paxos.dev/auth: enabled
         paxos.dev/defaults: "0.9"
+        paxos.dev/security: "{\"tls\":{\"source\":\"Operator\"},\"auth\":{\"enabled\":true},\"defaultUser\":true}"
       resources:
         limits:
           memory: "512M"
@@ -140,7 +142,9 @@ services:
         paxos.dev/role: proposer
         paxos.dev/node: proposer2
         paxos.dev/version: "0.9.0"
+        paxos.dev/auth: enabled
         paxos.dev/defaults: "0.9"
+        paxos.dev/security: "{\"tls\":{\"source\":\"Operator\"},\"auth\":{\"enabled\":true},\"defaultUser\":true}"
       resources:
         limits:
           memory: "512M"
@@ -224,7 +228,9 @@ services:
         paxos.dev/role: acceptor
         paxos.dev/node: acceptor1
         paxos.dev/version: "0.9.0"
+        paxos.dev/auth: enabled
         paxos.dev/defaults: "0.9"
+        paxos.dev/security: "{\"tls\":{\"source\":\"Operator\"},\"auth\":{\"enabled\":true},\"defaultUser\":true}"
       placement:
         constraints:
         - "node.labels.minimal.acceptor1 == true"
@@ -311,7 +317,9 @@ services:
         paxos.dev/role: acceptor
         paxos.dev/node: acceptor2
         paxos.dev/version: "0.9.0"
+        paxos.dev/auth: enabled
         paxos.dev/defaults: "0.9"
+        paxos.dev/security: "{\"tls\":{\"source\":\"Operator\"},\"auth\":{\"enabled\":true},\"defaultUser\":true}"
       placement:
         constraints:
         - "node.labels.minimal.acceptor2 == true"
@@ -398,7 +406,9 @@ services:
         paxos.dev/role: acceptor
         paxos.dev/node: acceptor3
         paxos.dev/version: "0.9.0"
+        paxos.dev/auth: enabled
         paxos.dev/defaults: "0.9"
+        paxos.dev/security: "{\"tls\":{\"source\":\"Operator\"},\"auth\":{\"enabled\":true},\"defaultUser\":true}"
       placement:
         constraints:
         - "node.labels.minimal.acceptor3 == true"
@@ -485,7 +495,9 @@ services:
         paxos.dev/role: learner
         paxos.dev/node: learner1
         paxos.dev/version: "0.9.0"
+        paxos.dev/auth: enabled
         paxos.dev/defaults: "0.9"
+        paxos.dev/security: "{\"tls\":{\"source\":\"Operator\"},\"auth\":{\"enabled\":true},\"defaultUser\":true}"
       placement:
         constraints:
         - "node.labels.minimal.learner1 == true"
@@ -572,7 +584,9 @@ services:
         paxos.dev/role: learner
         paxos.dev/node: learner2
         paxos.dev/version: "0.9.0"
+        paxos.dev/auth: enabled
         paxos.dev/defaults: "0.9"
+        paxos.dev/security: "{\"tls\":{\"source\":\"Operator\"},\"auth\":{\"enabled\":true},\"defaultUser\":true}"
       placement:
         constraints:
         - "node.labels.minimal.learner2 == true"
@@ -657,7 +671,9 @@ services:
         paxos.dev/role: client
         paxos.dev/node: client1
         paxos.dev/version: "0.9.0"
+        paxos.dev/auth: enabled
         paxos.dev/defaults: "0.9"
+        paxos.dev/security: "{\"tls\":{\"source\":\"Operator\"},\"auth\":{\"enabled\":true},\"defaultUser\":true}"
       resources:
         limits:
           memory: "512M"
@@ -739,7 +755,9 @@ services:
         paxos.dev/role: client
         paxos.dev/node: client2
         paxos.dev/version: "0.9.0"
+        paxos.dev/auth: enabled
         paxos.dev/defaults: "0.9"
+        paxos.dev/security: "{\"tls\":{\"source\":\"Operator\"},\"auth\":{\"enabled\":true},\"defaultUser\":true}"
       resources:
         limits:
           memory: "512M"
@@ -771,27 +789,37 @@ volumes:
       paxos.dev/cluster: minimal
       paxos.dev/role: acceptor
       paxos.dev/node: acceptor1
+      paxos.dev/defaults: "0.9"
+      paxos.dev/security: "{\"tls\":{\"source\":\"Operator\"},\"auth\":{\"enabled\":true},\"defaultUser\":true}"
   acceptor2:
     driver: local
     labels:
       paxos.dev/cluster: minimal
       paxos.dev/role: acceptor
       paxos.dev/node: acceptor2
+      paxos.dev/defaults: "0.9"
+      paxos.dev/security: "{\"tls\":{\"source\":\"Operator\"},\"auth\":{\"enabled\":true},\"defaultUser\":true}"
   acceptor3:
     driver: local
     labels:
       paxos.dev/cluster: minimal
       paxos.dev/role: acceptor
       paxos.dev/node: acceptor3
+      paxos.dev/defaults: "0.9"
+      paxos.dev/security: "{\"tls\":{\"source\":\"Operator\"},\"auth\":{\"enabled\":true},\"defaultUser\":true}"
   learner1:
     driver: local
     labels:
       paxos.dev/cluster: minimal
       paxos.dev/role: learner
       paxos.dev/node: learner1
+      paxos.dev/defaults: "0.9"
+      paxos.dev/security: "{\"tls\":{\"source\":\"Operator\"},\"auth\":{\"enabled\":true},\"defaultUser\":true}"
   learner2:
     driver: local
     labels:
       paxos.dev/cluster: minimal
       paxos.dev/role: learner
       paxos.dev/node: learner2
+      paxos.dev/defaults: "0.9"
+      paxos.dev/security: "{\"tls\":{\"source\":\"Operator\"},\"auth\":{\"enabled\":true},\"defaultUser\":true}"
