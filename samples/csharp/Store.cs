@@ -14,7 +14,9 @@ internal static class Store
 
     public static EtcdClient Connect()
     {
-        var endpoints = (Environment.GetEnvironmentVariable("ETCD_ENDPOINTS") ?? "localhost:6001,localhost:6002").Split(',');
+        var endpoints = (Environment.GetEnvironmentVariable("ETCD_ENDPOINTS") ?? "localhost:6001,localhost:6002").Split(',')
+            .Select(endpoint => endpoint.Split("://")[^1])
+            .ToArray();
         var ca = Environment.GetEnvironmentVariable("ETCD_CACERT");
         var client = new EtcdClient(
             string.Join(',', endpoints.Select(endpoint => $"{(ca is null ? "http" : "https")}://{endpoint}")),

@@ -67,7 +67,7 @@ class Store:
     def _client(self, index: int) -> etcd3.Etcd3Client:
         client = self._clients.get(index)
         if client is None:
-            host, port = self._endpoints[index].rsplit(":", 1)
+            host, port = self._endpoints[index].split("://")[-1].rsplit(":", 1)
             client = self._clients[index] = etcd3.client(
                 host,
                 int(port),

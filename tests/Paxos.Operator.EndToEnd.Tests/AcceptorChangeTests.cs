@@ -46,7 +46,7 @@ public sealed class AcceptorChangeTests(ITestOutputHelper output) : RealHostsTes
 
         await cluster.KubectlAsync("delete", "pxc", Name);
         await cluster.EventuallyAsync("no pod is left", async () => (await cluster.PodsAsync()).Count == 0);
-        await cluster.ApplyAsync(Manifests.Small(Name, Versions));
+        await cluster.ApplyAsync(Manifests.Open(Name, Versions));
         await cluster.UntilReadyAsync();
         await workload.AuditAsync();
     }
@@ -59,7 +59,7 @@ public sealed class AcceptorChangeTests(ITestOutputHelper output) : RealHostsTes
     private static async Task<TestCluster> ReadyAsync(Testbed testbed, int acceptors)
     {
         var cluster = new TestCluster(testbed, Name);
-        await cluster.ApplyAsync(Manifests.Small(Name, testbed.Versions, acceptors: acceptors));
+        await cluster.ApplyAsync(Manifests.Open(Name, testbed.Versions, acceptors: acceptors));
         await cluster.UntilReadyAsync();
         return cluster;
     }

@@ -43,7 +43,7 @@ public sealed class BackupTests(ITestOutputHelper output) : RealHostsTests
             (await restored.PodsAsync()).Any(pod => pod.IsReady && pod.Name == first.Name && pod.Uid != first.Uid));
         Assert.Equal(["before", "new"], await AppendAsync(restored, "new"));
 
-        Task BootstrapAsync(string name) => restored.ApplyAsync(Manifests.Sample("combined.yaml", Versions)
+        Task BootstrapAsync(string name) => restored.ApplyAsync(Manifests.OpenSample("combined.yaml", Versions)
             .Replace("name: combined", "name: restored", StringComparison.Ordinal)
             .Replace("replicas: 3", "replicas: 1", StringComparison.Ordinal) + $"  bootstrap: {{fromBackup: {{{Archive}, name: {name}}}}}");
     }
@@ -76,7 +76,7 @@ public sealed class BackupTests(ITestOutputHelper output) : RealHostsTests
         await orders.UntilAsync("there is a backup", it => it["status"]!["backup"]?["lastBackup"] is not null);
         await orders.KubectlAsync("delete", "pxc", "orders");
 
-        await cluster.ApplyAsync(Manifests.Sample("combined.yaml", Versions) + $$"""
+        await cluster.ApplyAsync(Manifests.OpenSample("combined.yaml", Versions) + $$"""
               tls: {source: Operator}
               auth: {enabled: true}
               replicaOf: {endpoints: ['http://127.0.0.1:1']}
@@ -106,7 +106,7 @@ public sealed class BackupTests(ITestOutputHelper output) : RealHostsTests
     {
         var cluster = new TestCluster(Testbed, "combined");
         await CreateArchiveAsync(cluster);
-        await cluster.ApplyAsync($"{Manifests.Sample("combined.yaml", Versions)}  backup: {{{Archive}, verifySchedule: '0 3 * * 7'}}");
+        await cluster.ApplyAsync($"{Manifests.OpenSample("combined.yaml", Versions)}  backup: {{{Archive}, verifySchedule: '0 3 * * 7'}}");
         await cluster.UntilReadyAsync();
         await AppendAsync(cluster, "first");
         await cluster.ApplyAsync("apiVersion: paxos.dev/v1alpha1\nkind: PaxosBackup\nmetadata: {name: now}\nspec: {cluster: combined}");
@@ -143,7 +143,7 @@ public sealed class BackupTests(ITestOutputHelper output) : RealHostsTests
     private async Task<string> CreateAsync(TestCluster cluster, string field = "")
     {
         await CreateArchiveAsync(cluster);
-        var manifest = Manifests.Small(cluster.Name, Versions)
+        var manifest = Manifests.Open(cluster.Name, Versions)
             .Replace("learners: {", "learners: {serviceAccount: {annotations: {example.com/role: writer}}, ", StringComparison.Ordinal);
         await cluster.ApplyAsync($"{manifest}\n  backup: {{{Archive}, intervalSeconds: 1}}\n  {field}");
         return (string)(await cluster.UntilReadyAsync())["status"]!["clusterId"]!;
@@ -166,7 +166,7 @@ public sealed class BackupTests(ITestOutputHelper output) : RealHostsTests
         {
             var cluster = new TestCluster(Testbed, "minimal");
             await CreateArchiveAsync(cluster, "standard");
-            await cluster.ApplyAsync($"{Manifests.Sample("minimal.yaml", Versions)}  backup: {{{Archive}}}");
+            await cluster.ApplyAsync($"{Manifests.OpenSample("minimal.yaml", Versions)}  backup: {{{Archive}}}");
             await cluster.UntilReadyAsync();
             await AppendAsync(cluster, "kept");
             var shared = await cluster.UntilAsync("the summary counts hosts", it => $"{it["status"]!["service"]}"

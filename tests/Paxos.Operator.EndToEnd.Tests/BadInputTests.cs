@@ -12,7 +12,7 @@ public sealed class BadInputTests : RealHostsTests
     public async Task An_image_that_cannot_be_pulled_is_reported_and_repaired_by_the_field()
     {
         var cluster = new TestCluster(Testbed, Name);
-        await cluster.ApplyAsync(Manifests.Small(Name, Versions, NodeVersions.Missing));
+        await cluster.ApplyAsync(Manifests.Open(Name, Versions, NodeVersions.Missing));
 
         const string Next = "Correct spec.image or spec.version; the pod is then replaced first.";
         Assert.Contains(Next, await cluster.UntilConditionAsync("Degraded", "True", "ImageNotPulled"), StringComparison.Ordinal);
@@ -27,7 +27,7 @@ public sealed class BadInputTests : RealHostsTests
     {
         var cluster = new TestCluster(Testbed, Name);
         await cluster.ApplyAsync(Manifests.Quota(pods: 0, claims: 0));
-        await cluster.ApplyAsync(Manifests.Small(Name, Versions));
+        await cluster.ApplyAsync(Manifests.Open(Name, Versions));
 
         // The operator itself is refused: what the server says is what a person needs.
         await cluster.UntilEventAsync("Warning", "ActionFailed", "exceeded quota: none");
@@ -50,7 +50,7 @@ public sealed class BadInputTests : RealHostsTests
     {
         var storage = $"missing-{Guid.NewGuid():N}";
         var cluster = new TestCluster(Testbed, Name);
-        await cluster.ApplyAsync(Manifests.Small(Name, Versions, storageClass: storage));
+        await cluster.ApplyAsync(Manifests.Open(Name, Versions, storageClass: storage));
 
         const string Next = $"kubectl describe pvc {Name}-acceptor1-g1 shows why, such as a storage class that does not exist.";
         await cluster.UntilAsync("the claim is reported", resource => TestCluster.Condition(resource, "Ready") is { } ready
@@ -62,14 +62,14 @@ public sealed class BadInputTests : RealHostsTests
     public async Task A_resource_that_is_deleted_while_it_forms_leaves_only_claims_and_forms_when_it_is_made_again()
     {
         var cluster = new TestCluster(Testbed, Name);
-        await cluster.ApplyAsync(Manifests.Small(Name, Versions));
+        await cluster.ApplyAsync(Manifests.Open(Name, Versions));
         await cluster.EventuallyAsync("pods are made", async () => (await cluster.PodsAsync()).Count > 0);
 
         await cluster.KubectlAsync("delete", "pxc", Name);
         await cluster.EventuallyAsync("only claims are left", async () =>
             await cluster.KubectlAsync("get", "pods,sts,svc,pdb,netpol", "-l", $"paxos.dev/cluster={Name}", "-o", "name") == "");
 
-        await cluster.ApplyAsync(Manifests.Small(Name, Versions));
+        await cluster.ApplyAsync(Manifests.Open(Name, Versions));
         await cluster.UntilReadyAsync();
     }
 
@@ -78,10 +78,10 @@ public sealed class BadInputTests : RealHostsTests
     {
         var longest = new string('a', 40);
         var cluster = new TestCluster(Testbed, longest);
-        await cluster.ApplyAsync(Manifests.Small(longest, Versions));
+        await cluster.ApplyAsync(Manifests.Open(longest, Versions));
         await cluster.UntilReadyAsync();
 
-        var (code, text) = await cluster.TryKubectlAsync(Manifests.Small(longest + "b", Versions), "apply", "-f", "-");
+        var (code, text) = await cluster.TryKubectlAsync(Manifests.Open(longest + "b", Versions), "apply", "-f", "-");
         Assert.Equal(1, code);
         Assert.Contains("at most 40 characters", text, StringComparison.Ordinal);
     }
@@ -91,7 +91,7 @@ public sealed class BadInputTests : RealHostsTests
     {
         var cluster = new TestCluster(Testbed, Name);
 
-        await cluster.ApplyAsync(Manifests.Small(Name, Versions) + "\n  podTemplate: {env: [{name: PAXOS_ROLE, value: client}]}");
+        await cluster.ApplyAsync(Manifests.Open(Name, Versions) + "\n  podTemplate: {env: [{name: PAXOS_ROLE, value: client}]}");
 
         var message = await cluster.UntilConditionAsync("Stalled", "True", "SpecRefused");
         Assert.Contains("spec.podTemplate.env must not have a name that begins with PAXOS_", message, StringComparison.Ordinal);
@@ -121,7 +121,7 @@ public sealed class BadInputTests : RealHostsTests
     private async Task<TestCluster> ReadyAsync()
     {
         var cluster = new TestCluster(Testbed, Name);
-        await cluster.ApplyAsync(Manifests.Small(Name, Versions));
+        await cluster.ApplyAsync(Manifests.Open(Name, Versions));
         await cluster.UntilReadyAsync();
         return cluster;
     }

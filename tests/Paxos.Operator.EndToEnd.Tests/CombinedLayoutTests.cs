@@ -19,7 +19,7 @@ public sealed class CombinedLayoutTests(ITestOutputHelper output) : ExclusiveHos
     public async Task Planned_changes_fail_no_request()
     {
         await Hosts.UseHostsAsync(5);
-        await Cluster.ApplyAsync(Manifests.Sample("combined.yaml", Versions)
+        await Cluster.ApplyAsync(Manifests.OpenSample("combined.yaml", Versions)
             .Replace("replicas: 3", "replicas: 1", StringComparison.Ordinal));
         await Cluster.UntilReadyAsync();
 
@@ -45,7 +45,7 @@ public sealed class CombinedLayoutTests(ITestOutputHelper output) : ExclusiveHos
     [LocalFact(isLong: true)]
     public async Task A_lost_claim_and_a_lost_host_are_replaced_in_time()
     {
-        await Cluster.ApplyAsync(Manifests.Sample("combined.yaml", Versions));
+        await Cluster.ApplyAsync(Manifests.OpenSample("combined.yaml", Versions));
         await Cluster.UntilReadyAsync();
 
         await UnderLoadAsync("lost-claim", async () =>
@@ -67,7 +67,7 @@ public sealed class CombinedLayoutTests(ITestOutputHelper output) : ExclusiveHos
         const string Claim = $"{Name}-acceptor1-g1";
         var storageClass = $"standard-{Testbed.Namespace}";
         await ApplyClassAsync(allowsExpansion: "false");
-        await Cluster.ApplyAsync(Manifests.Sample("combined.yaml", Versions)
+        await Cluster.ApplyAsync(Manifests.OpenSample("combined.yaml", Versions)
             .Replace("size: 4Gi", $"{{size: 1Gi, maxSize: 8Gi, storageClassName: {storageClass}}}", StringComparison.Ordinal));
         await Cluster.UntilReadyAsync();
 

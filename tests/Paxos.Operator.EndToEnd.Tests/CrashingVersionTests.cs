@@ -12,7 +12,7 @@ public sealed class CrashingVersionTests : RealHostsTests
     public async Task A_version_that_crashes_stops_its_roll_and_another_edit_meanwhile_repairs_it()
     {
         var cluster = new TestCluster(Testbed, Name);
-        await cluster.ApplyAsync(Manifests.Small(Name, Versions));
+        await cluster.ApplyAsync(Manifests.Open(Name, Versions));
         await cluster.UntilReadyAsync();
         var before = await cluster.PodsAsync();
 

@@ -65,7 +65,7 @@ public sealed class DeadHostTests(ITestOutputHelper output) : ExclusiveHostsTest
         await Hosts.InstallOperatorAsync();
         await Cluster.KubectlAsync("uncordon", "--selector", "kubernetes.io/hostname");
         await Cluster.KubectlAsync("cordon", "h1");
-        await Cluster.ApplyAsync(Manifests.Sample("combined.yaml", Versions));
+        await Cluster.ApplyAsync(Manifests.OpenSample("combined.yaml", Versions));
         await UntilCheckAsync(0);
 
         await RealHosts.RunAsync("off", "h1");

@@ -18,7 +18,7 @@ public sealed class DefaultTests(ITestOutputHelper output) : RealHostsTests
     public async Task Learners_can_be_scaled_although_the_resource_leaves_their_number_out()
     {
         var cluster = new TestCluster(Testbed, "minimal");
-        await cluster.ApplyAsync($"{Manifests.Sample("minimal.yaml", Versions)}    replicas: 5\n  paused: true");
+        await cluster.ApplyAsync($"{Manifests.OpenSample("minimal.yaml", Versions)}    replicas: 5\n  paused: true");
         await cluster.UntilAsync("five acceptors get three learners", it => (int?)it["status"]?["learners"]?["desired"] == 3);
 
         await cluster.KubectlAsync("scale", "pxc/minimal", "--replicas=4");
@@ -30,7 +30,7 @@ public sealed class DefaultTests(ITestOutputHelper output) : RealHostsTests
     public async Task On_small_disks_writes_stop_at_the_quota_that_is_shown_and_no_node_runs_out_of_memory()
     {
         var cluster = new TestCluster(Testbed, "minimal");
-        await cluster.ApplyAsync($"{Manifests.Sample("minimal.yaml", Versions)}  layout: Combined");
+        await cluster.ApplyAsync($"{Manifests.OpenSample("minimal.yaml", Versions)}  layout: Combined");
         await cluster.UntilReadyAsync();
         using var client = new StoreClient((await cluster.ClientsAsync())[0], 6001, TimeLimits.Process);
         var maintenance = new Maintenance.MaintenanceClient(client.Channel);

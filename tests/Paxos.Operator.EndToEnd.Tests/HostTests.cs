@@ -14,7 +14,7 @@ public sealed class HostTests : ExclusiveHostsTests
     {
         await Hosts.UseHostsAsync(8);
         var cluster = new TestCluster(Testbed, Name);
-        await cluster.ApplyAsync(Manifests.Small(Name, Versions, acceptors: 3)
+        await cluster.ApplyAsync(Manifests.Open(Name, Versions, acceptors: 3)
             .Replace("learners: {replicas: 1}", "learners: {replicas: 2}", StringComparison.Ordinal)
             .Replace("replicas: 3", "replicas: 3\n    onDataLoss: {nodeLossDelay: 10s}", StringComparison.Ordinal));
         await cluster.UntilReadyAsync();
@@ -48,7 +48,7 @@ public sealed class HostTests : ExclusiveHostsTests
     {
         await Hosts.UseHostsAsync(8);
         var cluster = new TestCluster(Testbed, Name);
-        await cluster.ApplyAsync(Manifests.Small(Name, Versions, acceptors: 3)
+        await cluster.ApplyAsync(Manifests.Open(Name, Versions, acceptors: 3)
             .Replace("learners: {replicas: 1}", "learners: {replicas: 2}", StringComparison.Ordinal));
         await cluster.UntilReadyAsync();
         Assert.Equal("OK", await cluster.PutAsync(tls: null, "only"));

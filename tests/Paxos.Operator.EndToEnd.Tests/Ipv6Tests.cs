@@ -17,7 +17,7 @@ public sealed class Ipv6Tests : RealHostsTests
     {
         var cluster = new TestCluster(Testbed, Name);
 
-        await cluster.ApplyAsync(Manifests.Small(Name, Versions));
+        await cluster.ApplyAsync(Manifests.Open(Name, Versions));
 
         await cluster.UntilReadyAsync();
         Assert.All(await cluster.PodsAsync(), pod => Assert.StartsWith("fd", pod.Address, StringComparison.Ordinal));
@@ -28,7 +28,7 @@ public sealed class Ipv6Tests : RealHostsTests
     public async Task Where_there_is_IPv6_alone_nobody_reaches_nodes_that_listen_on_IPv4()
     {
         var cluster = new TestCluster(Testbed, Name);
-        await cluster.ApplyAsync(Manifests.Small(Name, Versions, OperatorTestbed.OldVersion));
+        await cluster.ApplyAsync(Manifests.Open(Name, Versions, OperatorTestbed.OldVersion));
         var pod = await Hosts.Api.UntilAsync(Kind.Pod, $"{Name}-acceptor1-0", pod => (string?)pod["status"]!["phase"] == "Running");
         await cluster.EventuallyAsync("it listens", async () =>
             (await Hosts.LogOfAsync(pod.Name)).Contains($"//0.0.0.0:{NodeImage.WebPort}", StringComparison.Ordinal));

@@ -110,7 +110,7 @@ public sealed class OperatorAwayTests : RealHostsTests
     private async Task<TestCluster> ReadyAsync()
     {
         var cluster = new TestCluster(Testbed, Name);
-        await cluster.ApplyAsync(Manifests.Small(Name, Versions, acceptors: 3));
+        await cluster.ApplyAsync(Manifests.Open(Name, Versions, acceptors: 3));
         await cluster.UntilReadyAsync();
         return cluster;
     }

@@ -21,7 +21,7 @@ public sealed class PodTests : RealHostsTests
     public async Task Callers_that_hear_late_of_an_evicted_client_node_are_not_refused_and_the_budget_keeps_the_other()
     {
         var (cluster, api) = (new TestCluster(Testbed, Name), Hosts.Api);
-        await cluster.ApplyAsync(Manifests.Small(Name, Versions, clients: 2));
+        await cluster.ApplyAsync(Manifests.Open(Name, Versions, clients: 2));
         await cluster.UntilReadyAsync();
         await api.UntilAsync(Kind.Budget, $"{Name}-client", budget => (int?)budget["status"]?["disruptionsAllowed"] == 1);
         await api.UntilAsync(Kind.EndpointSlice, slices => Endpoints(slices).Count == 2);
@@ -42,7 +42,7 @@ public sealed class PodTests : RealHostsTests
     public async Task A_node_beyond_its_memory_limit_is_killed_and_reported_and_runs_with_a_larger_one()
     {
         var cluster = new TestCluster(Testbed, Name);
-        await cluster.ApplyAsync(Manifests.Small(Name, Versions).Replace(
+        await cluster.ApplyAsync(Manifests.Open(Name, Versions).Replace(
             "clients: {", "clients: {resources: {requests: {memory: 10Mi}, limits: {memory: 10Mi}}, ", StringComparison.Ordinal));
 
         await cluster.UntilAsync("the limit is named", resource => resource["status"]?.ToJsonString().Contains(

@@ -13,7 +13,7 @@ public sealed class QuotaTests : RealHostsTests
     public async Task Listed_quotas_are_kept_and_removed_and_one_that_was_set_by_hand_stays()
     {
         var orders = new TestCluster(Testbed, "orders");
-        await orders.ApplyAsync($"{Manifests.Small("orders", Versions)}\n  quotas: [{{prefix: a/, size: 1Ki}}, {{prefix: b/, size: 1Mi}}]");
+        await orders.ApplyAsync($"{Manifests.Open("orders", Versions)}\n  quotas: [{{prefix: a/, size: 1Ki}}, {{prefix: b/, size: 1Mi}}]");
         await orders.UntilReadyAsync();
         var address = (await orders.PodsAsync()).First(pod => pod.Role == "client").Address;
         using var client = new StoreClient(address, 6001, StoreClient.LongTimeout);

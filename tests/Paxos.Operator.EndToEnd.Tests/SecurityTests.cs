@@ -43,7 +43,7 @@ public sealed class SecurityTests : RealHostsTests
         Assert.Equal("OK", await cluster.PutAsync(tls, "any", "root", (await cluster.SecretAsync($"{Name}-root"))["password"]));
         Assert.Equal(Denied, await cluster.PutAsync(reports, "/reports/last-run"));
 
-        await cluster.PatchAsync("""{"auth": {"enabled": false}}""");
+        await cluster.PatchAsync("""{"insecure": true, "auth": {"enabled": false}}""");
         await cluster.UntilReadyAsync();
         Assert.Equal("OK", await cluster.PutAsync(tls, "any"));
 
@@ -68,7 +68,7 @@ public sealed class SecurityTests : RealHostsTests
         var cluster = new TestCluster(Testbed, Name);
         await cluster.ApplyAsync(Manifests.CertManagerDefinition);
         await Hosts.Api.UntilAsync(Kind.Definition, CertManagerResource, definition => definition.Is("Established"));
-        await cluster.ApplyAsync(Manifests.Small(Name, Versions) + "\n  tls: {source: CertManager, issuerRef: {name: corp}}");
+        await cluster.ApplyAsync(Manifests.Open(Name, Versions) + "\n  tls: {source: CertManager, issuerRef: {name: corp}}");
         await cluster.UntilConditionAsync(Valid, "False", "SecretUnusable");
         var validity = Validity.From(DateTimeOffset.UtcNow, TimeSpan.FromDays(1));
         var root = CertificateAuthority.Create("root", validity);

@@ -10,13 +10,30 @@ public sealed class TakeoverTests(ITestOutputHelper output) : RealHostsTests
     private const string Released = "0.8.0";
 
     [LocalFact(isLong: true)]
+    public async Task An_open_cluster_of_the_last_release_stays_open_through_the_upgrade_and_no_request_fails()
+    {
+        var cluster = new TestCluster(Testbed, "combined");
+        await UseReleaseAsync();
+        await cluster.ApplyAsync(Manifests.Sample("combined.yaml", Versions with { First = Released }));
+        await cluster.UntilReadyAsync();
+        await using var workload = await Workload.StartAsync(cluster, "open");
+
+        await Hosts.ReplaceOperatorAsync(await Programs.OperatorAsync());
+        await cluster.ApplyAsync(Manifests.Sample("combined.yaml", Versions));
+        var status = (await cluster.UntilReadyAsync())["status"]!;
+
+        output.WriteLine($"{await workload.FinishAsync()}\n{status["version"]}\n{status["security"]}\n{status["service"]}");
+        Assert.Empty(workload.Failures);
+        Assert.Equal((Versions.First, 3), ((string?)status["version"]!["current"], CountRestarts()));
+        Assert.Equal("OK", await cluster.PutAsync(tls: null, "any"));
+    }
+
+    [LocalFact(isLong: true)]
     public async Task A_cluster_of_the_last_release_is_taken_over_without_a_restart_and_upgraded_by_one_roll_and_no_request_fails()
     {
         var cluster = new TestCluster(Testbed, "minimal");
 
-        var node = await Programs.ReleasedAsync(Released, "native");
-        await RealHosts.AddImageAsync($"{Versions.Repository}:{Released}", node, "paxos-node");
-        await Hosts.ReplaceOperatorAsync(await Programs.ReleasedAsync(Released, "operator"));
+        await UseReleaseAsync();
         await cluster.GiveSecretAsync("key", ("keys", new string('7', 64)));
         await cluster.ApplyAsync(Manifests.Sample("minimal.yaml", Versions with { First = Released }) + """
               tls: {source: Operator}
@@ -45,7 +62,14 @@ public sealed class TakeoverTests(ITestOutputHelper output) : RealHostsTests
         output.WriteLine($"{CountRestarts()} restarts of {before.Count} pods; {await workload.FinishAsync()}");
         Assert.Empty(workload.Failures);
         Assert.Equal(before.Count, CountRestarts());
-
-        int CountRestarts() => Hosts.Proxy.Faults.Requests.Count(request => request is { Verb: "delete", Resource: "pods", Code: 200 });
     }
+
+    private async Task UseReleaseAsync()
+    {
+        var node = await Programs.ReleasedAsync(Released, "native");
+        await RealHosts.AddImageAsync($"{Versions.Repository}:{Released}", node, "paxos-node");
+        await Hosts.ReplaceOperatorAsync(await Programs.ReleasedAsync(Released, "operator"));
+    }
+
+    private int CountRestarts() => Hosts.Proxy.Faults.Requests.Count(request => request is { Verb: "delete", Resource: "pods", Code: 200 });
 }

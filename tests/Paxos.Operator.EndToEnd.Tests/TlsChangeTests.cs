@@ -17,7 +17,7 @@ public sealed class TlsChangeTests(ITestOutputHelper output) : RealHostsTests
     public async Task A_plaintext_cluster_moves_to_TLS_beside_writers_while_the_operator_is_killed_after_each_write()
     {
         var cluster = new TestCluster(Testbed, "minimal");
-        await cluster.ApplyAsync(Manifests.Sample("minimal.yaml", Versions));
+        await cluster.ApplyAsync(Manifests.OpenSample("minimal.yaml", Versions));
         await cluster.UntilReadyAsync();
         var (pods, clock) = ((await cluster.PodsAsync()).Count, Stopwatch.StartNew());
         await using var plain = await Workload.StartAsync(cluster, "plain", sharing: Sharing.Loads);
@@ -56,7 +56,7 @@ public sealed class TlsChangeTests(ITestOutputHelper output) : RealHostsTests
     public async Task Both_CAs_and_all_certificates_are_replaced_beside_a_writer_without_a_restart()
     {
         var cluster = new TestCluster(Testbed, Name);
-        await cluster.ApplyAsync(Manifests.Small(Name, Versions, acceptors: 3) + "\n  tls: {source: Operator}");
+        await cluster.ApplyAsync(Manifests.Open(Name, Versions, acceptors: 3) + "\n  tls: {source: Operator}");
         await cluster.UntilReadyAsync();
         var (before, old, processes) = (await cluster.SecretAsync(Trust), await cluster.LoadAsync(Trust), await ProcessesAsync(cluster));
         await cluster.KubectlAsync("annotate", $"pxc/{Name}", "paxos.dev/renew-ca=clients");

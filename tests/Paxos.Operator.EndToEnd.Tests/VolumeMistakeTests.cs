@@ -61,7 +61,7 @@ public sealed class VolumeMistakeTests(ITestOutputHelper output) : RealHostsTest
     }
 
     private Task ApplyAsync(TestCluster cluster) => cluster.ApplyAsync(
-        Manifests.Small(cluster.Name, Versions).Replace("learners: {replicas: 1}", "learners: {replicas: 2}", StringComparison.Ordinal));
+        Manifests.Open(cluster.Name, Versions).Replace("learners: {replicas: 1}", "learners: {replicas: 2}", StringComparison.Ordinal));
 
     private async Task WriteAndStopAsync(TestCluster cluster, string prefix)
     {

@@ -10,8 +10,6 @@ namespace Paxos.Operator.EndToEnd.Tests;
 /// <summary>What a newcomer does, from the first <c>kubectl apply</c> to a second one that finds the data of the first.</summary>
 public sealed class WholeClusterTests(ITestOutputHelper output) : RealHostsTests
 {
-    private const string ClientPort = "6001";
-
     /// <summary>
     /// A roll rests ten seconds after each pod. So usually a change of memory rolls the acceptors and the proposers;
     /// PAXOS_WHOLE_ROLL=1 in the environment: a new version rolls all ten nodes of the documentation.
@@ -33,9 +31,11 @@ public sealed class WholeClusterTests(ITestOutputHelper output) : RealHostsTests
         var (formed, table) = await ReadWithTableAsync(cluster);
         await ShowsAsync(cluster, formed, table);
         await StoresAsync(cluster, "novo valor");
+        Assert.Equal("no connection", await cluster.PutAsync(tls: null, "stranger"));
+        Assert.Equal("etcdserver: user name is empty", await cluster.PutAsync(await cluster.LoadAsync($"{name}-trust"), "stranger"));
 
         var clock = Stopwatch.StartNew();
-        await using var workload = await Workload.StartAsync(cluster, "roll");
+        await using var workload = await Workload.StartAsUserAsync(cluster, "roll", "app");
         await RollsAsync(cluster, formed);
         output.WriteLine($"Rolled in {clock.Elapsed.TotalSeconds:0} s: {await workload.FinishAsync()}");
 
@@ -93,7 +93,7 @@ public sealed class WholeClusterTests(ITestOutputHelper output) : RealHostsTests
         });
     }
 
-    private static async Task StoresAsync(TestCluster cluster, string value)
+    private async Task StoresAsync(TestCluster cluster, string value)
     {
         Assert.Matches(@"^Wrote values/\d+ at revision \d+\.", await PaxosctlAsync(cluster, "write", value));
         Assert.Contains(value, await PaxosctlAsync(cluster, "read"), StringComparison.Ordinal);
@@ -151,10 +151,15 @@ public sealed class WholeClusterTests(ITestOutputHelper output) : RealHostsTests
             {"acceptors": {"resources": {"limits": {"memory": "600Mi"}}}, "proposers": {"resources": {"limits": {"memory": "600Mi"}}}}
             """;
 
-    private static async Task<string> PaxosctlAsync(TestCluster cluster, params string[] verb)
+    // With nothing but the Secret that the operator has made.
+    private async Task<string> PaxosctlAsync(TestCluster cluster, params string[] verb)
     {
-        var client = (await cluster.ClientsAsync())[0];
-        var (code, text) = await Shell.TryAsync(await Programs.PaxosctlAsync(), [client, ClientPort, "--timeout", "20s", .. verb]);
+        var secret = await cluster.SecretAsync($"{cluster.Name}-user-app");
+        var authority = Path.Combine(Hosts.Folder, "ca.crt");
+        await File.WriteAllTextAsync(authority, secret["ca.crt"]);
+        string[] login = ["--cacert", authority, "--user", $"{secret["username"]}:{secret["password"]}"];
+        var (code, text) = await Shell.TryAsync(
+            await Programs.PaxosctlAsync(), [secret["host"], secret["port"], .. login, "--timeout", "20s", .. verb]);
         Assert.True(code == 0, $"paxosctl {string.Join(' ', verb)} ended with {code}: {text}");
         return text;
     }

@@ -33,7 +33,9 @@ kubernetes_lines() {
 # The lines are the shell's input, as when they are pasted, so a command that reads its input would swallow the rest.
 readme_deploys() {
   kubernetes_lines README.md | beside_hosts env --chdir "$root" bash -ex \
-    && has_data beside_hosts "$UNPACKED/paxosctl" --endpoints combined-client.default:6001
+    && ! beside_hosts "$UNPACKED/paxosctl" --endpoints combined-client.default:6001 --timeout 3s get colour \
+    && beside_hosts "$UNPACKED/paxosctl" operator connect combined --endpoints combined-client.default:6001 \
+    && has_data beside_hosts "$UNPACKED/paxosctl" && beside_hosts "$UNPACKED/paxosctl" operator disconnect combined
 }
 
 translation_has_same_lines() {
@@ -85,7 +87,7 @@ krew_manifest_holds() {
 
 test_kubernetes() {
   serve_packages && start_kubernetes || return 1
-  check "the README's lines for Kubernetes store a value" readme_deploys
+  check "the README's lines for Kubernetes store a value that only the user reads" readme_deploys
   check "its translation has the same lines" translation_has_same_lines
   check "the operator has a standby on another host" operators_are_apart
   check "the chart from a web server takes over, and passes its test" packaged_chart_takes_over

@@ -1,4 +1,8 @@
+using System.Security.Cryptography;
+using System.Text;
+using Paxos.Operator.Api.Reading;
 using Paxos.Operator.Api.Resource;
+using Paxos.Operator.Api.Schema;
 using Paxos.Operator.Api.Validation;
 
 namespace Paxos.Operator.Api.Nodes;
@@ -11,6 +15,8 @@ namespace Paxos.Operator.Api.Nodes;
 /// <param name="Errors">Why the resource must be refused. Its effective spec then has the TLS and the users that were recorded.</param>
 internal sealed record ClusterSecurity(SecurityRecord Record, IReadOnlyList<Finding> Errors)
 {
+    private const string NothingAdded = "none";
+
     /// <summary>Whether the cluster has users although the resource does not say <c>spec.auth.enabled</c>.</summary>
     public bool IsByDefault { get; private init; }
 
@@ -38,6 +44,7 @@ internal sealed record ClusterSecurity(SecurityRecord Record, IReadOnlyList<Find
 
             // The entries of a cluster with the default user are additions, which end with the section. Otherwise they are all it has.
             Auth = before.DefaultUser || !auth.Enabled ? new() { Enabled = auth.Enabled } : auth,
+            AddedAuth = defaultUser ? null : FollowAddition(spec.Auth, auth, before.AddedAuth),
             DefaultUser = defaultUser,
             Insecure = spec.Insecure == true,
         };
@@ -74,15 +81,28 @@ internal sealed record ClusterSecurity(SecurityRecord Record, IReadOnlyList<Find
 
         // Only adding the word opens. Where it stood already, a section that is missing now was lost.
         var given when spec.Insecure == true && !before.Insecure && !given.PresentUsers.Any() => given with { Enabled = false },
-        { IsLeftOut: true } => before.Auth,
+        { IsLeftOut: true } when before.AddedAuth is null => before.Auth,
         var given => given with { Enabled = before.Auth.Enabled },
     };
+
+    private static string? FollowAddition(AuthSpec given, AuthSpec effective, string? before)
+    {
+        if (effective is { Users: [], Roles: [] } && !given.Enabled)
+        {
+            return NothingAdded;
+        }
+
+        var json = ClusterWriter.ToJson(given, ObjectSchema.Of(typeof(AuthSpec))).ToJsonString();
+        var hash = Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(json)))[..16];
+        return before == NothingAdded || before == hash ? hash : null;
+    }
 
     private static TlsSpec SourceOf(TlsSpec tls) => new() { Source = tls.Source, IssuerRef = tls.IssuerRef, NodesSecret = tls.NodesSecret };
 
     private static PaxosCluster With(PaxosCluster cluster, TlsSpec tls, AuthSpec auth, ClusterSecurity security)
     {
-        if (auth.Enabled && security.Record.DefaultUser && !auth.Users.Any(user => user.Name == AuthSpec.DefaultUser))
+        // Applications mount its Secret for the CA, also while authentication is disabled.
+        if (tls.IsEnabled && security.Record.DefaultUser && !auth.Users.Any(user => user.Name == AuthSpec.DefaultUser))
         {
             auth = auth with { Users = [new() { Name = AuthSpec.DefaultUser, Roles = [AuthSpec.AllKeys] }, .. auth.Users] };
         }

@@ -28,6 +28,10 @@ internal sealed record SecurityRecord
     [Field("Whether the cluster has the user app, whatever spec.auth lists.")]
     public bool DefaultUser { get; init; }
 
+    /// <summary>Only then can a single revert remove the whole section, which must end its users. Any other removal is a loss.</summary>
+    [Field("A hash of spec.auth while that is as one edit has added it to a running cluster; none while it lists nothing.")]
+    public string? AddedAuth { get; init; }
+
     [Field("Whether the resource had spec.insecure.")]
     public bool Insecure { get; init; }
 

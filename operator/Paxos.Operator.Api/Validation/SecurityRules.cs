@@ -21,7 +21,8 @@ internal static class SecurityRules
         var auth = cluster.Spec.Auth;
         CheckTls(cluster, findings);
         CheckAuthHasTls(cluster.Spec.Tls, auth, findings);
-        if (auth.EnabledField == false && auth.Users.Count + auth.Roles.Count > 0)
+        if (auth.EnabledField == false && (auth.Users.Any(user => user.Name != AuthSpec.DefaultUser)
+            || auth.Roles.Any(role => role.Name != AuthSpec.AllKeys)))
         {
             findings.AddWarning(
                 "auth-off", "spec.auth.enabled",

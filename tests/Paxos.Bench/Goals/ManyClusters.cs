@@ -73,7 +73,7 @@ internal sealed class ManyClusters(string root, int clusters, int minutes, TextW
         for (var number = 1; number <= clusters; number++)
         {
             var name = string.Create(CultureInfo.InvariantCulture, $"c{number}");
-            var named = cluster with { Metadata = cluster.Metadata with { Name = name } };
+            var named = cluster with { Metadata = cluster.Metadata with { Name = name }, Spec = cluster.Spec with { Insecure = true } };
             await api.CreateAsync(Kind.Cluster, ClusterWriter.ToJson(named).ToJsonString());
         }
     }

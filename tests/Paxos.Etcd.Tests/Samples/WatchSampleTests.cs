@@ -54,6 +54,9 @@ public sealed class WatchSampleTests : IClassFixture<SampleLanguages>
     {
         await using var cluster = await SampleCluster.StartAsync(hasTls: true);
         await AddUserAsync(cluster);
+
+        // URLs, as in a user's Secret.
+        cluster.Variables["ETCD_ENDPOINTS"] = string.Join(',', cluster.Nodes.Nodes.Select(node => $"https://localhost:{node.ClientPort}"));
         cluster.Variables["ETCD_CACERT"] = cluster.Nodes.Tls!.Files.ClientsAuthority.TrustFile;
         (cluster.Variables["ETCD_USER"], cluster.Variables["ETCD_PASSWORD"]) = ("shop", "secret");
         var watchers = cluster.StartEach("watch", "data/");

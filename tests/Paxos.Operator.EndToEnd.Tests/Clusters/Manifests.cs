@@ -26,6 +26,14 @@ internal static partial class Manifests
                 .Replace("repository: paxos-node", $"repository: {versions.Repository}", StringComparison.Ordinal),
             $"version: \"{versions.First}\"");
 
+    /// <summary>The same without TLS and users, for tests of something else.</summary>
+    public static string OpenSample(string file, NodeVersions versions) => Opened(Sample(file, versions));
+
+    /// <summary>Likewise for <see cref="Small"/>.</summary>
+    public static string Open(
+        string name, NodeVersions versions, string? version = null, int acceptors = 1, int clients = 1, string? storageClass = null) =>
+        Opened(Small(name, versions, version, acceptors, clients, storageClass));
+
     /// <summary>A cluster as small as it can be: one node of each role, or more acceptors or client nodes.</summary>
     public static string Small(
         string name, NodeVersions versions, string? version = null, int acceptors = 1, int clients = 1, string? storageClass = null) =>
@@ -51,6 +59,8 @@ internal static partial class Manifests
         metadata: {name: none}
         spec: {hard: {pods: "{{pods}}", persistentvolumeclaims: "{{claims}}"} }
         """;
+
+    private static string Opened(string manifest) => manifest.Replace("\nspec:\n", "\nspec:\n  insecure: true\n", StringComparison.Ordinal);
 
     [GeneratedRegex("version: \"[^\"]+\"")]
     private static partial Regex VersionLine();

@@ -125,6 +125,17 @@ public sealed class ClosedClusterTests
     }
 
     [Fact]
+    public void A_cluster_that_was_closed_in_steps_keeps_its_users_when_the_section_is_lost()
+    {
+        var simulation = Found("0.8.0", "tls: {source: Operator}");
+        RunWith(simulation, "0.8.0", Team);
+        RunWith(simulation, "0.8.0", Both);
+
+        Assert.Equal("closed: team", RunWith(simulation, "0.8.0", ""));
+        simulation.Expect("Advice", "True", "spec.auth is left out");
+    }
+
+    [Fact]
     public void TLS_and_users_can_go_in_one_edit() =>
         Assert.Equal("plaintext", RunWith(Found("0.9.0", ""), "0.9.0", "insecure: true\ntls: {source: None}"));
 
@@ -189,8 +200,8 @@ public sealed class ClosedClusterTests
     {
         const string Small = "acceptors: {replicas: 1, storage: {size: 1Gi}}\nproposers: {replicas: 1}\nlearners: {replicas: 1}";
         var clients = lines.Contains("clients: {", StringComparison.Ordinal) ? "" : "clients: {replicas: 1}";
-        var cluster = Api.Samples.Valid(Api.Samples.With($"{Small}\n{clients}\n{lines}"));
-        return SimulatedCluster.Stored(cluster with { Spec = cluster.Spec with { Version = version } });
+        var text = Api.Samples.With($"{Small}\n{clients}\n{lines}").Replace("0.1.0", version, StringComparison.Ordinal);
+        return SimulatedCluster.Stored(Api.Samples.Valid(text));
     }
 
     private static SimulatedCluster Start(string version, string lines) => new()

@@ -14,9 +14,10 @@ internal sealed class SimulatedClosure(SimulatedCluster simulation)
     {
         isClosed = Pods.Any() && !Pods.Any(IsInsecure);
         Check();
-        if (isClosed)
+        var createsRoot = simulation.PodsWith(NodeNames.Client).All(pod => pod.Setting(NodeStart.RootSetting) is not null);
+        Assert.True(createsRoot || !isClosed, "Nodes found no closed cluster without root's password.");
+        if (createsRoot && simulation.Cluster.Status.Defaults == ClusterDefaults.Fitted)
         {
-            Assert.All(Pods.Where(pod => pod.Has(NodeNames.Client)), pod => Assert.NotNull(pod.Setting(NodeStart.RootSetting)));
             AccessChange[] root = [new AddRole("root"), new AddUser("root"), new GrantRole("root", "root"), new SwitchUsers(IsOn: true)];
             simulation.AppliesAccess |= simulation.Access is null;
             simulation.Access ??= root.Aggregate(SimulatedUsers.None, SimulatedUsers.Apply);
