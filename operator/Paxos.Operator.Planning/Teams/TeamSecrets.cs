@@ -4,6 +4,7 @@ using Paxos.Operator.Api.Resource;
 using Paxos.Operator.Planning.Actions;
 using Paxos.Operator.Planning.Objects;
 using Paxos.Operator.Planning.Observing;
+using Paxos.Operator.Planning.Rules;
 
 namespace Paxos.Operator.Planning.Teams;
 
@@ -32,6 +33,9 @@ internal sealed class TeamSecrets
 
     /// <summary>The Secrets that must be read for <see cref="Plan"/>, with their namespaces.</summary>
     public IEnumerable<KeptSecret> ToRead => wanted.Union(known).Where(entry => !StaysAtHome(entry));
+
+    /// <summary>False while the operator changes nothing, as for a spec that it refuses, whose users are not the listed ones.</summary>
+    public static bool CanPlan(ClusterView view) => view.Cluster.Metadata.DeletionTimestamp is null && Adoption.Check(view) is null;
 
     /// <summary>Whether the operator wrote a Secret for this resource, which is named as by <see cref="TeamUsers.OwnerOf"/>.</summary>
     public static bool IsCopy(V1Secret secret, string owner) => secret.GetAnnotation(CopyAnnotation) == owner;

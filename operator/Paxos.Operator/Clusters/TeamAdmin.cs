@@ -1,6 +1,7 @@
 using System.Collections.Concurrent;
 using System.Net;
 using k8s.Models;
+using Microsoft.Extensions.Logging;
 using Paxos.Kubernetes;
 using Paxos.Operator.Planning.Actions;
 using Paxos.Operator.Planning.Observing;
@@ -12,7 +13,7 @@ using Paxos.Operator.Runtime.Watching;
 namespace Paxos.Operator.Clusters;
 
 /// <summary>Reads and writes what <see cref="TeamSecrets"/> decides on: users' Secrets in other namespaces, and the index of them.</summary>
-internal sealed class TeamAdmin(KubernetesClient client, EntityStore<V1ServiceAccount> accounts)
+internal sealed partial class TeamAdmin(KubernetesClient client, EntityStore<V1ServiceAccount> accounts, ILogger<TeamAdmin> logger)
 {
     // The index goes with the cluster's namespace, and possibly before the resource.
     private readonly ConcurrentDictionary<ObjectKey, IReadOnlyList<KeptSecret>> remembered = new();
@@ -21,8 +22,8 @@ internal sealed class TeamAdmin(KubernetesClient client, EntityStore<V1ServiceAc
     public async Task<(IReadOnlyList<PlannedAction> Done, IReadOnlyList<PlannedAdvice> Advice)> ReconcileAsync(
         ObjectKey cluster, ClusterView view, CancellationToken cancellationToken)
     {
-        if (view.Cluster.Metadata.DeletionTimestamp is not null
-            || (view.Cluster.Spec.Auth.Users.Count == 0 && FindIndex(cluster) is null && !remembered.ContainsKey(cluster)))
+        if ((view.Cluster.Spec.Auth.Users.Count == 0 && FindIndex(cluster) is null && !remembered.ContainsKey(cluster))
+            || !TeamSecrets.CanPlan(view))
         {
             return ([], []);
         }
@@ -69,10 +70,18 @@ internal sealed class TeamAdmin(KubernetesClient client, EntityStore<V1ServiceAc
 
         foreach (var entry in ListKnown(cluster, index).Where(entry => entry.Namespace != cluster.Namespace))
         {
-            if (await client.GetAsync<V1Secret>(entry.Name, entry.Namespace, cancellationToken) is { } secret
-                && TeamSecrets.IsCopy(secret, $"{cluster}"))
+            try
             {
-                await client.DeleteAsync(secret, cancellationToken);
+                if (await client.GetAsync<V1Secret>(entry.Name, entry.Namespace, cancellationToken) is { } secret
+                    && TeamSecrets.IsCopy(secret, $"{cluster}"))
+                {
+                    await client.DeleteAsync(secret, cancellationToken);
+                }
+            }
+            catch (ApiServerException failure) when (failure.Code == HttpStatusCode.Forbidden)
+            {
+                // The rights of an operator for some namespaces go with the team's namespace, and may never return.
+                LogLeft($"{cluster}", $"{entry}");
             }
         }
 
@@ -134,4 +143,7 @@ internal sealed class TeamAdmin(KubernetesClient client, EntityStore<V1ServiceAc
             return new(Secret: null, Namespace: null, failure.Detail, failure.Code == HttpStatusCode.Forbidden);
         }
     }
+
+    [LoggerMessage(3510, LogLevel.Warning, "{Cluster} is deleted, but the operator has no right to delete {Secret}. Delete it yourself.")]
+    private partial void LogLeft(string cluster, string secret);
 }

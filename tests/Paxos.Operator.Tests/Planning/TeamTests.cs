@@ -73,6 +73,16 @@ public sealed class TeamTests
         Assert.True(simulation.Access.IsEnabled);
     }
 
+    [Fact]
+    public void A_spec_that_is_refused_takes_nothing_from_a_team()
+    {
+        List(Billing);
+
+        simulation.Edit(spec => spec with { Auth = new() { Enabled = false }, Insecure = null });
+
+        Assert.False(TeamSecrets.CanPlan(new ClusterView(simulation.Cluster, simulation.Observe(), simulation.Now)));
+    }
+
     [Theory]
     [InlineData("b")]
     [InlineData(null)]
