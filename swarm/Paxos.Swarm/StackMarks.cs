@@ -22,10 +22,15 @@ internal static class StackMarks
             return new() { [ClusterDefaults.Mark] = cluster.Status.Defaults!, [SecurityRecord.Mark] = security };
         }
 
-        return security == SecurityRecord.Of(spec.Tls.IsEnabled, spec.Auth.Enabled).ToText()
+        return security == Implied(spec.Tls.IsEnabled, spec.Auth.Enabled).ToText()
             ? []
             : new() { [SecurityRecord.Mark] = security };
     }
+
+    /// <summary>What services without the label have. Without users, it is the record of a resource without <c>spec.auth</c>.</summary>
+    public static SecurityRecord Implied(bool hasTls, bool hasUsers) => hasUsers
+        ? SecurityRecord.Of(hasTls, hasUsers)
+        : ClusterDefaults.Apply(new(), ClusterDefaults.Fixed, SecurityRecord.Of(hasTls, hasUsers)).Security!.Record;
 
     /// <summary>Returns a stack whose users are being switched on or off. Until that is done, its labels record what it had.</summary>
     public static StackPlan WhileUsersSwitch(this StackPlan stack, string former)

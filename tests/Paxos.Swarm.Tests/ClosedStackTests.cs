@@ -1,5 +1,6 @@
 using Paxos.Cli.Failures;
 using Paxos.Operator.Api.Reading;
+using Paxos.Operator.Api.Resource;
 using Paxos.Swarm.Rollout.Planning;
 
 namespace Paxos.Swarm.Tests;
@@ -121,6 +122,27 @@ public sealed class ClosedStackTests
         Assert.Equal(["app"], swarm.Users);
     }
 
+    [Fact]
+    public void An_older_stack_whose_file_loses_its_users_keeps_them()
+    {
+        version = "0.8.0";
+        Deploy(Team);
+        swarm.Upgrade(version = "0.9.0");
+
+        Deploy("");
+
+        Assert.Equal(["team"], swarm.Users);
+    }
+
+    [Fact]
+    public void A_users_namespace_is_reported_as_without_effect()
+    {
+        var findings = new SwarmRules(Read("auth: {users: [{name: team, namespace: shop}]}")).Check();
+
+        var warning = Assert.Single(findings, finding => finding.Path == "spec.auth.users.namespace");
+        Assert.Contains("(shop)", warning.Text, StringComparison.Ordinal);
+    }
+
     [Theory]
     [MemberData(nameof(Seeds))]
     public void Only_a_file_that_says_so_opens_or_locks_a_stack(int seed)
@@ -158,7 +180,10 @@ public sealed class ClosedStackTests
     }
 
     // With downtime, so that TLS may come and go in one deployment.
-    private void Deploy(string fields, int changesMax = int.MaxValue)
+    private void Deploy(string fields, int changesMax = int.MaxValue) =>
+        folder = folder with { Generation = swarm.Deploy(Read(fields), new(AllowsDowntime: true), folder, changesMax) };
+
+    private PaxosCluster Read(string fields)
     {
         var reading = ClusterReader.Read($$"""
             apiVersion: paxos.dev/v1alpha1
@@ -167,6 +192,6 @@ public sealed class ClosedStackTests
             spec: {version: "{{version}}", image: {repository: paxos-node}, acceptors: {replicas: 3, storage: {size: 1Gi} }, {{fields}} }
             """);
         Assert.Empty(reading.Errors);
-        folder = folder with { Generation = swarm.Deploy(reading.Cluster!, new(AllowsDowntime: true), folder, changesMax) };
+        return reading.Cluster!;
     }
 }

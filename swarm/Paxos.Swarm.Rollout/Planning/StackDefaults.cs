@@ -44,7 +44,7 @@ internal static class StackDefaults
 
     private static SecurityRecord Infer(IReadOnlyList<StackService> services)
     {
-        var record = SecurityRecord.Of(services.Any(it => it.Tls != TlsStage.Off), services.Any(it => it.HasUsers));
+        var record = StackMarks.Implied(services.Any(it => it.Tls != TlsStage.Off), services.Any(it => it.HasUsers));
         return services.Any(it => it.Tls is TlsStage.Moving or TlsStage.Optional)
             ? record with { Tls = record.Tls with { Clients = ClientTls.Optional } }
             : record;
