@@ -14,6 +14,7 @@ services:
       PAXOS_ADVERTISE_ADDRESS: proposer1
       PAXOS_ACCEPTORS: "acceptor1=acceptor1:7000,acceptor2=acceptor2:7000,acceptor3=acceptor3:7000,acceptor4=acceptor4:7000"
       PAXOS_PREFERRED_LEADERS: "proposer2,proposer1"
+      PAXOS_INSECURE: "true"
       PAXOS_HEARTBEAT_MILLISECONDS: "50"
       PAXOS_ELECTION_MINIMUM_MILLISECONDS: "400"
       PAXOS_ELECTION_MAXIMUM_MILLISECONDS: "900"
@@ -35,6 +36,7 @@ services:
       PAXOS_LOG_LEVEL: debug
       PAXOS_LOG_FORMAT: json
       PAXOS_PAGE_SHOW_KEYS: "true"
+      PAXOS_PUBLIC_PAGES: "true"
       TZ: UTC
       ROLE: orderer
     networks:
@@ -82,10 +84,9 @@ services:
         example.com/role: orderer
         example.com/tier: store
         team: storage
-        paxos.dev/auth: enabled
         paxos.dev/quotas: enabled
         paxos.dev/defaults: "0.9"
-        paxos.dev/security: "{\"tls\":{\"source\":\"Operator\"},\"auth\":{\"enabled\":true},\"defaultUser\":true}"
+        paxos.dev/security: "{\"tls\":{\"source\":\"None\"},\"auth\":{\"enabled\":false},\"addedAuth\":\"none\",\"insecure\":true}"
       placement:
         constraints:
         - "node.labels.disk == nvme"
@@ -122,6 +123,7 @@ services:
       PAXOS_ADVERTISE_ADDRESS: proposer2
       PAXOS_ACCEPTORS: "acceptor1=acceptor1:7000,acceptor2=acceptor2:7000,acceptor3=acceptor3:7000,acceptor4=acceptor4:7000"
       PAXOS_PREFERRED_LEADERS: "proposer2,proposer1"
+      PAXOS_INSECURE: "true"
       PAXOS_HEARTBEAT_MILLISECONDS: "50"
       PAXOS_ELECTION_MINIMUM_MILLISECONDS: "400"
       PAXOS_ELECTION_MAXIMUM_MILLISECONDS: "900"
@@ -143,6 +145,7 @@ services:
       PAXOS_LOG_LEVEL: debug
       PAXOS_LOG_FORMAT: json
       PAXOS_PAGE_SHOW_KEYS: "true"
+      PAXOS_PUBLIC_PAGES: "true"
       TZ: UTC
       ROLE: orderer
     networks:
@@ -190,10 +193,9 @@ services:
         example.com/role: orderer
         example.com/tier: store
         team: storage
-        paxos.dev/auth: enabled
         paxos.dev/quotas: enabled
         paxos.dev/defaults: "0.9"
-        paxos.dev/security: "{\"tls\":{\"source\":\"Operator\"},\"auth\":{\"enabled\":true},\"defaultUser\":true}"
+        paxos.dev/security: "{\"tls\":{\"source\":\"None\"},\"auth\":{\"enabled\":false},\"addedAuth\":\"none\",\"insecure\":true}"
       placement:
         constraints:
         - "node.labels.disk == nvme"
@@ -230,6 +232,7 @@ services:
       PAXOS_ADVERTISE_ADDRESS: proposer3
       PAXOS_ACCEPTORS: "acceptor1=acceptor1:7000,acceptor2=acceptor2:7000,acceptor3=acceptor3:7000,acceptor4=acceptor4:7000"
       PAXOS_PREFERRED_LEADERS: "proposer2,proposer1"
+      PAXOS_INSECURE: "true"
       PAXOS_HEARTBEAT_MILLISECONDS: "50"
       PAXOS_ELECTION_MINIMUM_MILLISECONDS: "400"
       PAXOS_ELECTION_MAXIMUM_MILLISECONDS: "900"
@@ -251,6 +254,7 @@ services:
       PAXOS_LOG_LEVEL: debug
       PAXOS_LOG_FORMAT: json
       PAXOS_PAGE_SHOW_KEYS: "true"
+      PAXOS_PUBLIC_PAGES: "true"
       TZ: UTC
       ROLE: orderer
     networks:
@@ -298,10 +302,9 @@ services:
         example.com/role: orderer
         example.com/tier: store
         team: storage
-        paxos.dev/auth: enabled
         paxos.dev/quotas: enabled
         paxos.dev/defaults: "0.9"
-        paxos.dev/security: "{\"tls\":{\"source\":\"Operator\"},\"auth\":{\"enabled\":true},\"defaultUser\":true}"
+        paxos.dev/security: "{\"tls\":{\"source\":\"None\"},\"auth\":{\"enabled\":false},\"addedAuth\":\"none\",\"insecure\":true}"
       placement:
         constraints:
         - "node.labels.disk == nvme"
@@ -338,6 +341,7 @@ services:
       PAXOS_ADVERTISE_ADDRESS: acceptor1
       PAXOS_DATA: "/data"
       PAXOS_ACCEPTORS: "acceptor1=acceptor1:7000,acceptor2=acceptor2:7000,acceptor3=acceptor3:7000,acceptor4=acceptor4:7000"
+      PAXOS_INSECURE: "true"
       PAXOS_HEARTBEAT_MILLISECONDS: "50"
       PAXOS_ELECTION_MINIMUM_MILLISECONDS: "400"
       PAXOS_ELECTION_MAXIMUM_MILLISECONDS: "900"
@@ -359,6 +363,7 @@ services:
       PAXOS_LOG_LEVEL: debug
       PAXOS_LOG_FORMAT: json
       PAXOS_PAGE_SHOW_KEYS: "true"
+      PAXOS_PUBLIC_PAGES: "true"
       TZ: UTC
       ROLE: voter
     networks:
@@ -410,10 +415,9 @@ services:
         example.com/role: voter
         example.com/tier: store
         team: storage
-        paxos.dev/auth: enabled
         paxos.dev/quotas: enabled
         paxos.dev/defaults: "0.9"
-        paxos.dev/security: "{\"tls\":{\"source\":\"Operator\"},\"auth\":{\"enabled\":true},\"defaultUser\":true}"
+        paxos.dev/security: "{\"tls\":{\"source\":\"None\"},\"auth\":{\"enabled\":false},\"addedAuth\":\"none\",\"insecure\":true}"
       placement:
         constraints:
         - "node.hostname == n1"
@@ -451,6 +455,7 @@ services:
       PAXOS_ADVERTISE_ADDRESS: acceptor2
       PAXOS_DATA: "/data"
       PAXOS_ACCEPTORS: "acceptor1=acceptor1:7000,acceptor2=acceptor2:7000,acceptor3=acceptor3:7000,acceptor4=acceptor4:7000"
+      PAXOS_INSECURE: "true"
       PAXOS_HEARTBEAT_MILLISECONDS: "50"
       PAXOS_ELECTION_MINIMUM_MILLISECONDS: "400"
       PAXOS_ELECTION_MAXIMUM_MILLISECONDS: "900"
@@ -472,6 +477,7 @@ services:
       PAXOS_LOG_LEVEL: debug
       PAXOS_LOG_FORMAT: json
       PAXOS_PAGE_SHOW_KEYS: "true"
+      PAXOS_PUBLIC_PAGES: "true"
       TZ: UTC
       ROLE: voter
     networks:
@@ -523,10 +529,9 @@ services:
         example.com/role: voter
         example.com/tier: store
         team: storage
-        paxos.dev/auth: enabled
         paxos.dev/quotas: enabled
         paxos.dev/defaults: "0.9"
-        paxos.dev/security: "{\"tls\":{\"source\":\"Operator\"},\"auth\":{\"enabled\":true},\"defaultUser\":true}"
+        paxos.dev/security: "{\"tls\":{\"source\":\"None\"},\"auth\":{\"enabled\":false},\"addedAuth\":\"none\",\"insecure\":true}"
       placement:
         constraints:
         - "node.hostname == n2"
@@ -564,6 +569,7 @@ services:
       PAXOS_ADVERTISE_ADDRESS: acceptor3
       PAXOS_DATA: "/data"
       PAXOS_ACCEPTORS: "acceptor1=acceptor1:7000,acceptor2=acceptor2:7000,acceptor3=acceptor3:7000,acceptor4=acceptor4:7000"
+      PAXOS_INSECURE: "true"
       PAXOS_HEARTBEAT_MILLISECONDS: "50"
       PAXOS_ELECTION_MINIMUM_MILLISECONDS: "400"
       PAXOS_ELECTION_MAXIMUM_MILLISECONDS: "900"
@@ -585,6 +591,7 @@ services:
       PAXOS_LOG_LEVEL: debug
       PAXOS_LOG_FORMAT: json
       PAXOS_PAGE_SHOW_KEYS: "true"
+      PAXOS_PUBLIC_PAGES: "true"
       TZ: UTC
       ROLE: voter
     networks:
@@ -636,10 +643,9 @@ services:
         example.com/role: voter
         example.com/tier: store
         team: storage
-        paxos.dev/auth: enabled
         paxos.dev/quotas: enabled
         paxos.dev/defaults: "0.9"
-        paxos.dev/security: "{\"tls\":{\"source\":\"Operator\"},\"auth\":{\"enabled\":true},\"defaultUser\":true}"
+        paxos.dev/security: "{\"tls\":{\"source\":\"None\"},\"auth\":{\"enabled\":false},\"addedAuth\":\"none\",\"insecure\":true}"
       placement:
         constraints:
         - "node.hostname == n3"
@@ -677,6 +683,7 @@ services:
       PAXOS_ADVERTISE_ADDRESS: acceptor4
       PAXOS_DATA: "/data"
       PAXOS_ACCEPTORS: "acceptor1=acceptor1:7000,acceptor2=acceptor2:7000,acceptor3=acceptor3:7000,acceptor4=acceptor4:7000"
+      PAXOS_INSECURE: "true"
       PAXOS_HEARTBEAT_MILLISECONDS: "50"
       PAXOS_ELECTION_MINIMUM_MILLISECONDS: "400"
       PAXOS_ELECTION_MAXIMUM_MILLISECONDS: "900"
@@ -698,6 +705,7 @@ services:
       PAXOS_LOG_LEVEL: debug
       PAXOS_LOG_FORMAT: json
       PAXOS_PAGE_SHOW_KEYS: "true"
+      PAXOS_PUBLIC_PAGES: "true"
       TZ: UTC
       ROLE: voter
     networks:
@@ -749,10 +757,9 @@ services:
         example.com/role: voter
         example.com/tier: store
         team: storage
-        paxos.dev/auth: enabled
         paxos.dev/quotas: enabled
         paxos.dev/defaults: "0.9"
-        paxos.dev/security: "{\"tls\":{\"source\":\"Operator\"},\"auth\":{\"enabled\":true},\"defaultUser\":true}"
+        paxos.dev/security: "{\"tls\":{\"source\":\"None\"},\"auth\":{\"enabled\":false},\"addedAuth\":\"none\",\"insecure\":true}"
       placement:
         constraints:
         - "node.hostname == n4"
@@ -790,6 +797,7 @@ services:
       PAXOS_ADVERTISE_ADDRESS: learner1
       PAXOS_DATA: "/data"
       PAXOS_ACCEPTORS: "acceptor1=acceptor1:7000,acceptor2=acceptor2:7000,acceptor3=acceptor3:7000,acceptor4=acceptor4:7000"
+      PAXOS_INSECURE: "true"
       PAXOS_HEARTBEAT_MILLISECONDS: "50"
       PAXOS_ELECTION_MINIMUM_MILLISECONDS: "400"
       PAXOS_ELECTION_MAXIMUM_MILLISECONDS: "900"
@@ -811,6 +819,7 @@ services:
       PAXOS_LOG_LEVEL: debug
       PAXOS_LOG_FORMAT: json
       PAXOS_PAGE_SHOW_KEYS: "true"
+      PAXOS_PUBLIC_PAGES: "true"
       PAXOS_ARCHIVE: "s3://backups/orders?endpoint=https://s3.example.com:9000&region=eu-west-1&addressing=virtual"
       PAXOS_ARCHIVE_INTERVAL: "5s"
       PAXOS_ARCHIVE_KEEP: "36h"
@@ -900,10 +909,9 @@ services:
         example.com/role: reader
         example.com/tier: store
         team: storage
-        paxos.dev/auth: enabled
         paxos.dev/quotas: enabled
         paxos.dev/defaults: "0.9"
-        paxos.dev/security: "{\"tls\":{\"source\":\"Operator\"},\"auth\":{\"enabled\":true},\"defaultUser\":true}"
+        paxos.dev/security: "{\"tls\":{\"source\":\"None\"},\"auth\":{\"enabled\":false},\"addedAuth\":\"none\",\"insecure\":true}"
       placement:
         constraints:
         - "node.hostname == n1"
@@ -941,6 +949,7 @@ services:
       PAXOS_ADVERTISE_ADDRESS: learner2
       PAXOS_DATA: "/data"
       PAXOS_ACCEPTORS: "acceptor1=acceptor1:7000,acceptor2=acceptor2:7000,acceptor3=acceptor3:7000,acceptor4=acceptor4:7000"
+      PAXOS_INSECURE: "true"
       PAXOS_HEARTBEAT_MILLISECONDS: "50"
       PAXOS_ELECTION_MINIMUM_MILLISECONDS: "400"
       PAXOS_ELECTION_MAXIMUM_MILLISECONDS: "900"
@@ -962,6 +971,7 @@ services:
       PAXOS_LOG_LEVEL: debug
       PAXOS_LOG_FORMAT: json
       PAXOS_PAGE_SHOW_KEYS: "true"
+      PAXOS_PUBLIC_PAGES: "true"
       PAXOS_ARCHIVE: "s3://backups/orders?endpoint=https://s3.example.com:9000&region=eu-west-1&addressing=virtual"
       PAXOS_ARCHIVE_INTERVAL: "5s"
       PAXOS_ARCHIVE_KEEP: "36h"
@@ -1051,10 +1061,9 @@ services:
         example.com/role: reader
         example.com/tier: store
         team: storage
-        paxos.dev/auth: enabled
         paxos.dev/quotas: enabled
         paxos.dev/defaults: "0.9"
-        paxos.dev/security: "{\"tls\":{\"source\":\"Operator\"},\"auth\":{\"enabled\":true},\"defaultUser\":true}"
+        paxos.dev/security: "{\"tls\":{\"source\":\"None\"},\"auth\":{\"enabled\":false},\"addedAuth\":\"none\",\"insecure\":true}"
       placement:
         constraints:
         - "node.hostname == n2"
@@ -1092,6 +1101,7 @@ services:
       PAXOS_ADVERTISE_ADDRESS: learner3
       PAXOS_DATA: "/data"
       PAXOS_ACCEPTORS: "acceptor1=acceptor1:7000,acceptor2=acceptor2:7000,acceptor3=acceptor3:7000,acceptor4=acceptor4:7000"
+      PAXOS_INSECURE: "true"
       PAXOS_HEARTBEAT_MILLISECONDS: "50"
       PAXOS_ELECTION_MINIMUM_MILLISECONDS: "400"
       PAXOS_ELECTION_MAXIMUM_MILLISECONDS: "900"
@@ -1113,6 +1123,7 @@ services:
       PAXOS_LOG_LEVEL: debug
       PAXOS_LOG_FORMAT: json
       PAXOS_PAGE_SHOW_KEYS: "true"
+      PAXOS_PUBLIC_PAGES: "true"
       PAXOS_ARCHIVE: "s3://backups/orders?endpoint=https://s3.example.com:9000&region=eu-west-1&addressing=virtual"
       PAXOS_ARCHIVE_INTERVAL: "5s"
       PAXOS_ARCHIVE_KEEP: "36h"
@@ -1202,10 +1213,9 @@ services:
         example.com/role: reader
         example.com/tier: store
         team: storage
-        paxos.dev/auth: enabled
         paxos.dev/quotas: enabled
         paxos.dev/defaults: "0.9"
-        paxos.dev/security: "{\"tls\":{\"source\":\"Operator\"},\"auth\":{\"enabled\":true},\"defaultUser\":true}"
+        paxos.dev/security: "{\"tls\":{\"source\":\"None\"},\"auth\":{\"enabled\":false},\"addedAuth\":\"none\",\"insecure\":true}"
       placement:
         constraints:
         - "node.hostname == n3"
@@ -1242,6 +1252,7 @@ services:
       PAXOS_LISTEN_ADDRESS: "0.0.0.0"
       PAXOS_ADVERTISE_ADDRESS: client1
       PAXOS_ACCEPTORS: "acceptor1=acceptor1:7000,acceptor2=acceptor2:7000,acceptor3=acceptor3:7000,acceptor4=acceptor4:7000"
+      PAXOS_INSECURE: "true"
       PAXOS_HEARTBEAT_MILLISECONDS: "50"
       PAXOS_ELECTION_MINIMUM_MILLISECONDS: "400"
       PAXOS_ELECTION_MAXIMUM_MILLISECONDS: "900"
@@ -1263,6 +1274,7 @@ services:
       PAXOS_LOG_LEVEL: debug
       PAXOS_LOG_FORMAT: json
       PAXOS_PAGE_SHOW_KEYS: "true"
+      PAXOS_PUBLIC_PAGES: "true"
       PAXOS_REPLICA_OF: "https://etcd1:2379,https://etcd2:2379"
       PAXOS_REPLICA_USER: copier
       PAXOS_REPLICA_CA_FILE: "/run/secrets/replica-ca-file"
@@ -1339,10 +1351,9 @@ services:
         example.com/role: door
         example.com/tier: store
         team: storage
-        paxos.dev/auth: enabled
         paxos.dev/quotas: enabled
         paxos.dev/defaults: "0.9"
-        paxos.dev/security: "{\"tls\":{\"source\":\"Operator\"},\"auth\":{\"enabled\":true},\"defaultUser\":true}"
+        paxos.dev/security: "{\"tls\":{\"source\":\"None\"},\"auth\":{\"enabled\":false},\"addedAuth\":\"none\",\"insecure\":true}"
       placement:
         constraints:
         - "node.labels.disk == nvme"
@@ -1378,6 +1389,7 @@ services:
       PAXOS_LISTEN_ADDRESS: "0.0.0.0"
       PAXOS_ADVERTISE_ADDRESS: client2
       PAXOS_ACCEPTORS: "acceptor1=acceptor1:7000,acceptor2=acceptor2:7000,acceptor3=acceptor3:7000,acceptor4=acceptor4:7000"
+      PAXOS_INSECURE: "true"
       PAXOS_HEARTBEAT_MILLISECONDS: "50"
       PAXOS_ELECTION_MINIMUM_MILLISECONDS: "400"
       PAXOS_ELECTION_MAXIMUM_MILLISECONDS: "900"
@@ -1399,6 +1411,7 @@ services:
       PAXOS_LOG_LEVEL: debug
       PAXOS_LOG_FORMAT: json
       PAXOS_PAGE_SHOW_KEYS: "true"
+      PAXOS_PUBLIC_PAGES: "true"
       PAXOS_REPLICA_OF: "https://etcd1:2379,https://etcd2:2379"
       PAXOS_REPLICA_USER: copier
       PAXOS_REPLICA_CA_FILE: "/run/secrets/replica-ca-file"
@@ -1475,10 +1488,9 @@ services:
         example.com/role: door
         example.com/tier: store
         team: storage
-        paxos.dev/auth: enabled
         paxos.dev/quotas: enabled
         paxos.dev/defaults: "0.9"
-        paxos.dev/security: "{\"tls\":{\"source\":\"Operator\"},\"auth\":{\"enabled\":true},\"defaultUser\":true}"
+        paxos.dev/security: "{\"tls\":{\"source\":\"None\"},\"auth\":{\"enabled\":false},\"addedAuth\":\"none\",\"insecure\":true}"
       placement:
         constraints:
         - "node.labels.disk == nvme"
@@ -1514,6 +1526,7 @@ services:
       PAXOS_LISTEN_ADDRESS: "0.0.0.0"
       PAXOS_ADVERTISE_ADDRESS: client3
       PAXOS_ACCEPTORS: "acceptor1=acceptor1:7000,acceptor2=acceptor2:7000,acceptor3=acceptor3:7000,acceptor4=acceptor4:7000"
+      PAXOS_INSECURE: "true"
       PAXOS_HEARTBEAT_MILLISECONDS: "50"
       PAXOS_ELECTION_MINIMUM_MILLISECONDS: "400"
       PAXOS_ELECTION_MAXIMUM_MILLISECONDS: "900"
@@ -1535,6 +1548,7 @@ services:
       PAXOS_LOG_LEVEL: debug
       PAXOS_LOG_FORMAT: json
       PAXOS_PAGE_SHOW_KEYS: "true"
+      PAXOS_PUBLIC_PAGES: "true"
       PAXOS_REPLICA_OF: "https://etcd1:2379,https://etcd2:2379"
       PAXOS_REPLICA_USER: copier
       PAXOS_REPLICA_CA_FILE: "/run/secrets/replica-ca-file"
@@ -1611,10 +1625,9 @@ services:
         example.com/role: door
         example.com/tier: store
         team: storage
-        paxos.dev/auth: enabled
         paxos.dev/quotas: enabled
         paxos.dev/defaults: "0.9"
-        paxos.dev/security: "{\"tls\":{\"source\":\"Operator\"},\"auth\":{\"enabled\":true},\"defaultUser\":true}"
+        paxos.dev/security: "{\"tls\":{\"source\":\"None\"},\"auth\":{\"enabled\":false},\"addedAuth\":\"none\",\"insecure\":true}"
       placement:
         constraints:
         - "node.labels.disk == nvme"
@@ -1650,6 +1663,7 @@ services:
       PAXOS_LISTEN_ADDRESS: "0.0.0.0"
       PAXOS_ADVERTISE_ADDRESS: client4
       PAXOS_ACCEPTORS: "acceptor1=acceptor1:7000,acceptor2=acceptor2:7000,acceptor3=acceptor3:7000,acceptor4=acceptor4:7000"
+      PAXOS_INSECURE: "true"
       PAXOS_HEARTBEAT_MILLISECONDS: "50"
       PAXOS_ELECTION_MINIMUM_MILLISECONDS: "400"
       PAXOS_ELECTION_MAXIMUM_MILLISECONDS: "900"
@@ -1671,6 +1685,7 @@ services:
       PAXOS_LOG_LEVEL: debug
       PAXOS_LOG_FORMAT: json
       PAXOS_PAGE_SHOW_KEYS: "true"
+      PAXOS_PUBLIC_PAGES: "true"
       PAXOS_REPLICA_OF: "https://etcd1:2379,https://etcd2:2379"
       PAXOS_REPLICA_USER: copier
       PAXOS_REPLICA_CA_FILE: "/run/secrets/replica-ca-file"
@@ -1747,10 +1762,9 @@ services:
         example.com/role: door
         example.com/tier: store
         team: storage
-        paxos.dev/auth: enabled
         paxos.dev/quotas: enabled
         paxos.dev/defaults: "0.9"
-        paxos.dev/security: "{\"tls\":{\"source\":\"Operator\"},\"auth\":{\"enabled\":true},\"defaultUser\":true}"
+        paxos.dev/security: "{\"tls\":{\"source\":\"None\"},\"auth\":{\"enabled\":false},\"addedAuth\":\"none\",\"insecure\":true}"
       placement:
         constraints:
         - "node.labels.disk == nvme"
@@ -1791,7 +1805,7 @@ volumes:
       paxos.dev/role: acceptor
       paxos.dev/node: acceptor1
       paxos.dev/defaults: "0.9"
-      paxos.dev/security: "{\"tls\":{\"source\":\"Operator\"},\"auth\":{\"enabled\":true},\"defaultUser\":true}"
+      paxos.dev/security: "{\"tls\":{\"source\":\"None\"},\"auth\":{\"enabled\":false},\"addedAuth\":\"none\",\"insecure\":true}"
   acceptor2:
     driver: local
     labels:
@@ -1799,7 +1813,7 @@ volumes:
       paxos.dev/role: acceptor
       paxos.dev/node: acceptor2
       paxos.dev/defaults: "0.9"
-      paxos.dev/security: "{\"tls\":{\"source\":\"Operator\"},\"auth\":{\"enabled\":true},\"defaultUser\":true}"
+      paxos.dev/security: "{\"tls\":{\"source\":\"None\"},\"auth\":{\"enabled\":false},\"addedAuth\":\"none\",\"insecure\":true}"
   acceptor3:
     driver: local
     labels:
@@ -1807,7 +1821,7 @@ volumes:
       paxos.dev/role: acceptor
       paxos.dev/node: acceptor3
       paxos.dev/defaults: "0.9"
-      paxos.dev/security: "{\"tls\":{\"source\":\"Operator\"},\"auth\":{\"enabled\":true},\"defaultUser\":true}"
+      paxos.dev/security: "{\"tls\":{\"source\":\"None\"},\"auth\":{\"enabled\":false},\"addedAuth\":\"none\",\"insecure\":true}"
   acceptor4:
     driver: local
     labels:
@@ -1815,7 +1829,7 @@ volumes:
       paxos.dev/role: acceptor
       paxos.dev/node: acceptor4
       paxos.dev/defaults: "0.9"
-      paxos.dev/security: "{\"tls\":{\"source\":\"Operator\"},\"auth\":{\"enabled\":true},\"defaultUser\":true}"
+      paxos.dev/security: "{\"tls\":{\"source\":\"None\"},\"auth\":{\"enabled\":false},\"addedAuth\":\"none\",\"insecure\":true}"
   learner1:
     driver: local
     labels:
@@ -1823,7 +1837,7 @@ volumes:
       paxos.dev/role: learner
       paxos.dev/node: learner1
       paxos.dev/defaults: "0.9"
-      paxos.dev/security: "{\"tls\":{\"source\":\"Operator\"},\"auth\":{\"enabled\":true},\"defaultUser\":true}"
+      paxos.dev/security: "{\"tls\":{\"source\":\"None\"},\"auth\":{\"enabled\":false},\"addedAuth\":\"none\",\"insecure\":true}"
   learner2:
     driver: local
     labels:
@@ -1831,7 +1845,7 @@ volumes:
       paxos.dev/role: learner
       paxos.dev/node: learner2
       paxos.dev/defaults: "0.9"
-      paxos.dev/security: "{\"tls\":{\"source\":\"Operator\"},\"auth\":{\"enabled\":true},\"defaultUser\":true}"
+      paxos.dev/security: "{\"tls\":{\"source\":\"None\"},\"auth\":{\"enabled\":false},\"addedAuth\":\"none\",\"insecure\":true}"
   learner3:
     driver: local
     labels:
@@ -1839,7 +1853,7 @@ volumes:
       paxos.dev/role: learner
       paxos.dev/node: learner3
       paxos.dev/defaults: "0.9"
-      paxos.dev/security: "{\"tls\":{\"source\":\"Operator\"},\"auth\":{\"enabled\":true},\"defaultUser\":true}"
+      paxos.dev/security: "{\"tls\":{\"source\":\"None\"},\"auth\":{\"enabled\":false},\"addedAuth\":\"none\",\"insecure\":true}"
 secrets:
   orders-key:
     external: true
