@@ -14,6 +14,7 @@ services:
       PAXOS_ADVERTISE_ADDRESS: proposer1
       PAXOS_ACCEPTORS: "acceptor1=acceptor1:7000,acceptor2=acceptor2:7000,acceptor3=acceptor3:7000,acceptor4=acceptor4:7000"
       PAXOS_PREFERRED_LEADERS: "proposer2,proposer1"
+      PAXOS_INSECURE: "true"
       PAXOS_HEARTBEAT_MILLISECONDS: "50"
       PAXOS_ELECTION_MINIMUM_MILLISECONDS: "400"
       PAXOS_ELECTION_MAXIMUM_MILLISECONDS: "900"
@@ -35,6 +36,7 @@ services:
       PAXOS_LOG_LEVEL: debug
       PAXOS_LOG_FORMAT: json
       PAXOS_PAGE_SHOW_KEYS: "true"
+      PAXOS_PUBLIC_PAGES: "true"
       TZ: UTC
       ROLE: orderer
     networks:
@@ -84,6 +86,7 @@ services:
         team: storage
         paxos.dev/quotas: enabled
         paxos.dev/defaults: "0.9"
+        paxos.dev/security: "{\"tls\":{\"source\":\"None\"},\"auth\":{\"enabled\":false},\"addedAuth\":\"none\",\"insecure\":true}"
       placement:
         constraints:
         - "node.labels.disk == nvme"
@@ -120,6 +123,7 @@ services:
       PAXOS_ADVERTISE_ADDRESS: proposer2
       PAXOS_ACCEPTORS: "acceptor1=acceptor1:7000,acceptor2=acceptor2:7000,acceptor3=acceptor3:7000,acceptor4=acceptor4:7000"
       PAXOS_PREFERRED_LEADERS: "proposer2,proposer1"
+      PAXOS_INSECURE: "true"
       PAXOS_HEARTBEAT_MILLISECONDS: "50"
       PAXOS_ELECTION_MINIMUM_MILLISECONDS: "400"
       PAXOS_ELECTION_MAXIMUM_MILLISECONDS: "900"
@@ -141,6 +145,7 @@ services:
       PAXOS_LOG_LEVEL: debug
       PAXOS_LOG_FORMAT: json
       PAXOS_PAGE_SHOW_KEYS: "true"
+      PAXOS_PUBLIC_PAGES: "true"
       TZ: UTC
       ROLE: orderer
     networks:
@@ -190,6 +195,7 @@ services:
         team: storage
         paxos.dev/quotas: enabled
         paxos.dev/defaults: "0.9"
+        paxos.dev/security: "{\"tls\":{\"source\":\"None\"},\"auth\":{\"enabled\":false},\"addedAuth\":\"none\",\"insecure\":true}"
       placement:
         constraints:
         - "node.labels.disk == nvme"
@@ -226,6 +232,7 @@ services:
       PAXOS_ADVERTISE_ADDRESS: proposer3
       PAXOS_ACCEPTORS: "acceptor1=acceptor1:7000,acceptor2=acceptor2:7000,acceptor3=acceptor3:7000,acceptor4=acceptor4:7000"
       PAXOS_PREFERRED_LEADERS: "proposer2,proposer1"
+      PAXOS_INSECURE: "true"
       PAXOS_HEARTBEAT_MILLISECONDS: "50"
       PAXOS_ELECTION_MINIMUM_MILLISECONDS: "400"
       PAXOS_ELECTION_MAXIMUM_MILLISECONDS: "900"
@@ -247,6 +254,7 @@ services:
       PAXOS_LOG_LEVEL: debug
       PAXOS_LOG_FORMAT: json
       PAXOS_PAGE_SHOW_KEYS: "true"
+      PAXOS_PUBLIC_PAGES: "true"
       TZ: UTC
       ROLE: orderer
     networks:
@@ -296,6 +304,7 @@ services:
         team: storage
         paxos.dev/quotas: enabled
         paxos.dev/defaults: "0.9"
+        paxos.dev/security: "{\"tls\":{\"source\":\"None\"},\"auth\":{\"enabled\":false},\"addedAuth\":\"none\",\"insecure\":true}"
       placement:
         constraints:
         - "node.labels.disk == nvme"
@@ -332,6 +341,7 @@ services:
       PAXOS_ADVERTISE_ADDRESS: acceptor1
       PAXOS_DATA: "/data"
       PAXOS_ACCEPTORS: "acceptor1=acceptor1:7000,acceptor2=acceptor2:7000,acceptor3=acceptor3:7000,acceptor4=acceptor4:7000"
+      PAXOS_INSECURE: "true"
       PAXOS_HEARTBEAT_MILLISECONDS: "50"
       PAXOS_ELECTION_MINIMUM_MILLISECONDS: "400"
       PAXOS_ELECTION_MAXIMUM_MILLISECONDS: "900"
@@ -353,6 +363,7 @@ services:
       PAXOS_LOG_LEVEL: debug
       PAXOS_LOG_FORMAT: json
       PAXOS_PAGE_SHOW_KEYS: "true"
+      PAXOS_PUBLIC_PAGES: "true"
       TZ: UTC
       ROLE: voter
     networks:
@@ -406,6 +417,7 @@ services:
         team: storage
         paxos.dev/quotas: enabled
         paxos.dev/defaults: "0.9"
+        paxos.dev/security: "{\"tls\":{\"source\":\"None\"},\"auth\":{\"enabled\":false},\"addedAuth\":\"none\",\"insecure\":true}"
       placement:
         constraints:
         - "node.hostname == n1"
@@ -443,6 +455,7 @@ services:
       PAXOS_ADVERTISE_ADDRESS: acceptor2
       PAXOS_DATA: "/data"
       PAXOS_ACCEPTORS: "acceptor1=acceptor1:7000,acceptor2=acceptor2:7000,acceptor3=acceptor3:7000,acceptor4=acceptor4:7000"
+      PAXOS_INSECURE: "true"
       PAXOS_HEARTBEAT_MILLISECONDS: "50"
       PAXOS_ELECTION_MINIMUM_MILLISECONDS: "400"
       PAXOS_ELECTION_MAXIMUM_MILLISECONDS: "900"
@@ -464,6 +477,7 @@ services:
       PAXOS_LOG_LEVEL: debug
       PAXOS_LOG_FORMAT: json
       PAXOS_PAGE_SHOW_KEYS: "true"
+      PAXOS_PUBLIC_PAGES: "true"
       TZ: UTC
       ROLE: voter
     networks:
@@ -517,6 +531,7 @@ services:
         team: storage
         paxos.dev/quotas: enabled
         paxos.dev/defaults: "0.9"
+        paxos.dev/security: "{\"tls\":{\"source\":\"None\"},\"auth\":{\"enabled\":false},\"addedAuth\":\"none\",\"insecure\":true}"
       placement:
         constraints:
         - "node.hostname == n2"
@@ -554,6 +569,7 @@ services:
       PAXOS_ADVERTISE_ADDRESS: acceptor3
       PAXOS_DATA: "/data"
       PAXOS_ACCEPTORS: "acceptor1=acceptor1:7000,acceptor2=acceptor2:7000,acceptor3=acceptor3:7000,acceptor4=acceptor4:7000"
+      PAXOS_INSECURE: "true"
       PAXOS_HEARTBEAT_MILLISECONDS: "50"
       PAXOS_ELECTION_MINIMUM_MILLISECONDS: "400"
       PAXOS_ELECTION_MAXIMUM_MILLISECONDS: "900"
@@ -575,6 +591,7 @@ services:
       PAXOS_LOG_LEVEL: debug
       PAXOS_LOG_FORMAT: json
       PAXOS_PAGE_SHOW_KEYS: "true"
+      PAXOS_PUBLIC_PAGES: "true"
       TZ: UTC
       ROLE: voter
     networks:
@@ -628,6 +645,7 @@ services:
         team: storage
         paxos.dev/quotas: enabled
         paxos.dev/defaults: "0.9"
+        paxos.dev/security: "{\"tls\":{\"source\":\"None\"},\"auth\":{\"enabled\":false},\"addedAuth\":\"none\",\"insecure\":true}"
       placement:
         constraints:
         - "node.hostname == n3"
@@ -665,6 +683,7 @@ services:
       PAXOS_ADVERTISE_ADDRESS: acceptor4
       PAXOS_DATA: "/data"
       PAXOS_ACCEPTORS: "acceptor1=acceptor1:7000,acceptor2=acceptor2:7000,acceptor3=acceptor3:7000,acceptor4=acceptor4:7000"
+      PAXOS_INSECURE: "true"
       PAXOS_HEARTBEAT_MILLISECONDS: "50"
       PAXOS_ELECTION_MINIMUM_MILLISECONDS: "400"
       PAXOS_ELECTION_MAXIMUM_MILLISECONDS: "900"
@@ -686,6 +705,7 @@ services:
       PAXOS_LOG_LEVEL: debug
       PAXOS_LOG_FORMAT: json
       PAXOS_PAGE_SHOW_KEYS: "true"
+      PAXOS_PUBLIC_PAGES: "true"
       TZ: UTC
       ROLE: voter
     networks:
@@ -739,6 +759,7 @@ services:
         team: storage
         paxos.dev/quotas: enabled
         paxos.dev/defaults: "0.9"
+        paxos.dev/security: "{\"tls\":{\"source\":\"None\"},\"auth\":{\"enabled\":false},\"addedAuth\":\"none\",\"insecure\":true}"
       placement:
         constraints:
         - "node.hostname == n4"
@@ -776,6 +797,7 @@ services:
       PAXOS_ADVERTISE_ADDRESS: learner1
       PAXOS_DATA: "/data"
       PAXOS_ACCEPTORS: "acceptor1=acceptor1:7000,acceptor2=acceptor2:7000,acceptor3=acceptor3:7000,acceptor4=acceptor4:7000"
+      PAXOS_INSECURE: "true"
       PAXOS_HEARTBEAT_MILLISECONDS: "50"
       PAXOS_ELECTION_MINIMUM_MILLISECONDS: "400"
       PAXOS_ELECTION_MAXIMUM_MILLISECONDS: "900"
@@ -797,6 +819,7 @@ services:
       PAXOS_LOG_LEVEL: debug
       PAXOS_LOG_FORMAT: json
       PAXOS_PAGE_SHOW_KEYS: "true"
+      PAXOS_PUBLIC_PAGES: "true"
       PAXOS_ARCHIVE: "s3://backups/orders?endpoint=https://s3.example.com:9000&region=eu-west-1&addressing=virtual"
       PAXOS_ARCHIVE_INTERVAL: "5s"
       PAXOS_ARCHIVE_KEEP: "36h"
@@ -888,6 +911,7 @@ services:
         team: storage
         paxos.dev/quotas: enabled
         paxos.dev/defaults: "0.9"
+        paxos.dev/security: "{\"tls\":{\"source\":\"None\"},\"auth\":{\"enabled\":false},\"addedAuth\":\"none\",\"insecure\":true}"
       placement:
         constraints:
         - "node.hostname == n1"
@@ -925,6 +949,7 @@ services:
       PAXOS_ADVERTISE_ADDRESS: learner2
       PAXOS_DATA: "/data"
       PAXOS_ACCEPTORS: "acceptor1=acceptor1:7000,acceptor2=acceptor2:7000,acceptor3=acceptor3:7000,acceptor4=acceptor4:7000"
+      PAXOS_INSECURE: "true"
       PAXOS_HEARTBEAT_MILLISECONDS: "50"
       PAXOS_ELECTION_MINIMUM_MILLISECONDS: "400"
       PAXOS_ELECTION_MAXIMUM_MILLISECONDS: "900"
@@ -946,6 +971,7 @@ services:
       PAXOS_LOG_LEVEL: debug
       PAXOS_LOG_FORMAT: json
       PAXOS_PAGE_SHOW_KEYS: "true"
+      PAXOS_PUBLIC_PAGES: "true"
       PAXOS_ARCHIVE: "s3://backups/orders?endpoint=https://s3.example.com:9000&region=eu-west-1&addressing=virtual"
       PAXOS_ARCHIVE_INTERVAL: "5s"
       PAXOS_ARCHIVE_KEEP: "36h"
@@ -1037,6 +1063,7 @@ services:
         team: storage
         paxos.dev/quotas: enabled
         paxos.dev/defaults: "0.9"
+        paxos.dev/security: "{\"tls\":{\"source\":\"None\"},\"auth\":{\"enabled\":false},\"addedAuth\":\"none\",\"insecure\":true}"
       placement:
         constraints:
         - "node.hostname == n2"
@@ -1074,6 +1101,7 @@ services:
       PAXOS_ADVERTISE_ADDRESS: learner3
       PAXOS_DATA: "/data"
       PAXOS_ACCEPTORS: "acceptor1=acceptor1:7000,acceptor2=acceptor2:7000,acceptor3=acceptor3:7000,acceptor4=acceptor4:7000"
+      PAXOS_INSECURE: "true"
       PAXOS_HEARTBEAT_MILLISECONDS: "50"
       PAXOS_ELECTION_MINIMUM_MILLISECONDS: "400"
       PAXOS_ELECTION_MAXIMUM_MILLISECONDS: "900"
@@ -1095,6 +1123,7 @@ services:
       PAXOS_LOG_LEVEL: debug
       PAXOS_LOG_FORMAT: json
       PAXOS_PAGE_SHOW_KEYS: "true"
+      PAXOS_PUBLIC_PAGES: "true"
       PAXOS_ARCHIVE: "s3://backups/orders?endpoint=https://s3.example.com:9000&region=eu-west-1&addressing=virtual"
       PAXOS_ARCHIVE_INTERVAL: "5s"
       PAXOS_ARCHIVE_KEEP: "36h"
@@ -1186,6 +1215,7 @@ services:
         team: storage
         paxos.dev/quotas: enabled
         paxos.dev/defaults: "0.9"
+        paxos.dev/security: "{\"tls\":{\"source\":\"None\"},\"auth\":{\"enabled\":false},\"addedAuth\":\"none\",\"insecure\":true}"
       placement:
         constraints:
         - "node.hostname == n3"
@@ -1222,6 +1252,7 @@ services:
       PAXOS_LISTEN_ADDRESS: "0.0.0.0"
       PAXOS_ADVERTISE_ADDRESS: client1
       PAXOS_ACCEPTORS: "acceptor1=acceptor1:7000,acceptor2=acceptor2:7000,acceptor3=acceptor3:7000,acceptor4=acceptor4:7000"
+      PAXOS_INSECURE: "true"
       PAXOS_HEARTBEAT_MILLISECONDS: "50"
       PAXOS_ELECTION_MINIMUM_MILLISECONDS: "400"
       PAXOS_ELECTION_MAXIMUM_MILLISECONDS: "900"
@@ -1243,6 +1274,7 @@ services:
       PAXOS_LOG_LEVEL: debug
       PAXOS_LOG_FORMAT: json
       PAXOS_PAGE_SHOW_KEYS: "true"
+      PAXOS_PUBLIC_PAGES: "true"
       PAXOS_REPLICA_OF: "https://etcd1:2379,https://etcd2:2379"
       PAXOS_REPLICA_USER: copier
       PAXOS_REPLICA_CA_FILE: "/run/secrets/replica-ca-file"
@@ -1321,6 +1353,7 @@ services:
         team: storage
         paxos.dev/quotas: enabled
         paxos.dev/defaults: "0.9"
+        paxos.dev/security: "{\"tls\":{\"source\":\"None\"},\"auth\":{\"enabled\":false},\"addedAuth\":\"none\",\"insecure\":true}"
       placement:
         constraints:
         - "node.labels.disk == nvme"
@@ -1356,6 +1389,7 @@ services:
       PAXOS_LISTEN_ADDRESS: "0.0.0.0"
       PAXOS_ADVERTISE_ADDRESS: client2
       PAXOS_ACCEPTORS: "acceptor1=acceptor1:7000,acceptor2=acceptor2:7000,acceptor3=acceptor3:7000,acceptor4=acceptor4:7000"
+      PAXOS_INSECURE: "true"
       PAXOS_HEARTBEAT_MILLISECONDS: "50"
       PAXOS_ELECTION_MINIMUM_MILLISECONDS: "400"
       PAXOS_ELECTION_MAXIMUM_MILLISECONDS: "900"
@@ -1377,6 +1411,7 @@ services:
       PAXOS_LOG_LEVEL: debug
       PAXOS_LOG_FORMAT: json
       PAXOS_PAGE_SHOW_KEYS: "true"
+      PAXOS_PUBLIC_PAGES: "true"
       PAXOS_REPLICA_OF: "https://etcd1:2379,https://etcd2:2379"
       PAXOS_REPLICA_USER: copier
       PAXOS_REPLICA_CA_FILE: "/run/secrets/replica-ca-file"
@@ -1455,6 +1490,7 @@ services:
         team: storage
         paxos.dev/quotas: enabled
         paxos.dev/defaults: "0.9"
+        paxos.dev/security: "{\"tls\":{\"source\":\"None\"},\"auth\":{\"enabled\":false},\"addedAuth\":\"none\",\"insecure\":true}"
       placement:
         constraints:
         - "node.labels.disk == nvme"
@@ -1490,6 +1526,7 @@ services:
       PAXOS_LISTEN_ADDRESS: "0.0.0.0"
       PAXOS_ADVERTISE_ADDRESS: client3
       PAXOS_ACCEPTORS: "acceptor1=acceptor1:7000,acceptor2=acceptor2:7000,acceptor3=acceptor3:7000,acceptor4=acceptor4:7000"
+      PAXOS_INSECURE: "true"
       PAXOS_HEARTBEAT_MILLISECONDS: "50"
       PAXOS_ELECTION_MINIMUM_MILLISECONDS: "400"
       PAXOS_ELECTION_MAXIMUM_MILLISECONDS: "900"
@@ -1511,6 +1548,7 @@ services:
       PAXOS_LOG_LEVEL: debug
       PAXOS_LOG_FORMAT: json
       PAXOS_PAGE_SHOW_KEYS: "true"
+      PAXOS_PUBLIC_PAGES: "true"
       PAXOS_REPLICA_OF: "https://etcd1:2379,https://etcd2:2379"
       PAXOS_REPLICA_USER: copier
       PAXOS_REPLICA_CA_FILE: "/run/secrets/replica-ca-file"
@@ -1589,6 +1627,7 @@ services:
         team: storage
         paxos.dev/quotas: enabled
         paxos.dev/defaults: "0.9"
+        paxos.dev/security: "{\"tls\":{\"source\":\"None\"},\"auth\":{\"enabled\":false},\"addedAuth\":\"none\",\"insecure\":true}"
       placement:
         constraints:
         - "node.labels.disk == nvme"
@@ -1624,6 +1663,7 @@ services:
       PAXOS_LISTEN_ADDRESS: "0.0.0.0"
       PAXOS_ADVERTISE_ADDRESS: client4
       PAXOS_ACCEPTORS: "acceptor1=acceptor1:7000,acceptor2=acceptor2:7000,acceptor3=acceptor3:7000,acceptor4=acceptor4:7000"
+      PAXOS_INSECURE: "true"
       PAXOS_HEARTBEAT_MILLISECONDS: "50"
       PAXOS_ELECTION_MINIMUM_MILLISECONDS: "400"
       PAXOS_ELECTION_MAXIMUM_MILLISECONDS: "900"
@@ -1645,6 +1685,7 @@ services:
       PAXOS_LOG_LEVEL: debug
       PAXOS_LOG_FORMAT: json
       PAXOS_PAGE_SHOW_KEYS: "true"
+      PAXOS_PUBLIC_PAGES: "true"
       PAXOS_REPLICA_OF: "https://etcd1:2379,https://etcd2:2379"
       PAXOS_REPLICA_USER: copier
       PAXOS_REPLICA_CA_FILE: "/run/secrets/replica-ca-file"
@@ -1723,6 +1764,7 @@ services:
         team: storage
         paxos.dev/quotas: enabled
         paxos.dev/defaults: "0.9"
+        paxos.dev/security: "{\"tls\":{\"source\":\"None\"},\"auth\":{\"enabled\":false},\"addedAuth\":\"none\",\"insecure\":true}"
       placement:
         constraints:
         - "node.labels.disk == nvme"
@@ -1762,42 +1804,56 @@ volumes:
       paxos.dev/cluster: everything
       paxos.dev/role: acceptor
       paxos.dev/node: acceptor1
+      paxos.dev/defaults: "0.9"
+      paxos.dev/security: "{\"tls\":{\"source\":\"None\"},\"auth\":{\"enabled\":false},\"addedAuth\":\"none\",\"insecure\":true}"
   acceptor2:
     driver: local
     labels:
       paxos.dev/cluster: everything
       paxos.dev/role: acceptor
       paxos.dev/node: acceptor2
+      paxos.dev/defaults: "0.9"
+      paxos.dev/security: "{\"tls\":{\"source\":\"None\"},\"auth\":{\"enabled\":false},\"addedAuth\":\"none\",\"insecure\":true}"
   acceptor3:
     driver: local
     labels:
       paxos.dev/cluster: everything
       paxos.dev/role: acceptor
       paxos.dev/node: acceptor3
+      paxos.dev/defaults: "0.9"
+      paxos.dev/security: "{\"tls\":{\"source\":\"None\"},\"auth\":{\"enabled\":false},\"addedAuth\":\"none\",\"insecure\":true}"
   acceptor4:
     driver: local
     labels:
       paxos.dev/cluster: everything
       paxos.dev/role: acceptor
       paxos.dev/node: acceptor4
+      paxos.dev/defaults: "0.9"
+      paxos.dev/security: "{\"tls\":{\"source\":\"None\"},\"auth\":{\"enabled\":false},\"addedAuth\":\"none\",\"insecure\":true}"
   learner1:
     driver: local
     labels:
       paxos.dev/cluster: everything
       paxos.dev/role: learner
       paxos.dev/node: learner1
+      paxos.dev/defaults: "0.9"
+      paxos.dev/security: "{\"tls\":{\"source\":\"None\"},\"auth\":{\"enabled\":false},\"addedAuth\":\"none\",\"insecure\":true}"
   learner2:
     driver: local
     labels:
       paxos.dev/cluster: everything
       paxos.dev/role: learner
       paxos.dev/node: learner2
+      paxos.dev/defaults: "0.9"
+      paxos.dev/security: "{\"tls\":{\"source\":\"None\"},\"auth\":{\"enabled\":false},\"addedAuth\":\"none\",\"insecure\":true}"
   learner3:
     driver: local
     labels:
       paxos.dev/cluster: everything
       paxos.dev/role: learner
       paxos.dev/node: learner3
+      paxos.dev/defaults: "0.9"
+      paxos.dev/security: "{\"tls\":{\"source\":\"None\"},\"auth\":{\"enabled\":false},\"addedAuth\":\"none\",\"insecure\":true}"
 secrets:
   orders-key:
     external: true
