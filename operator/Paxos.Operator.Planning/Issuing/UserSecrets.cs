@@ -44,8 +44,10 @@ internal sealed class UserSecrets(ClusterView view, Authority clients, PlanBuild
         var name = secrets.Names.OfUser(user.Name);
 
         // A user with a passwordSecret and no certificate can do without this Secret. Skip it if its name is taken by the passwordSecret or
-        // another Secret that the operator does not manage.
-        if (user is { PasswordSecret: { } source, Certificate: false } && (source.Name == name || secrets.Given(name) != secrets.Own(name)))
+        // another Secret that the operator does not manage. A team needs the operator's own one kept up to date.
+        var isForTeam = secrets.Own(name) is not null && TeamOf(user, name) is not [];
+        if (user is { PasswordSecret: { } source, Certificate: false } && !isForTeam
+            && (source.Name == name || secrets.Given(name) != secrets.Own(name)))
         {
             return;
         }

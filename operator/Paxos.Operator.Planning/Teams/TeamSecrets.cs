@@ -44,7 +44,7 @@ internal sealed class TeamSecrets
     {
         var plan = new PlanBuilder();
         var index = wanted.Union(known).Where(entry => StaysAtHome(entry) || PlanSecret(entry, readings[entry], plan)).ToList();
-        return new TeamPlan(index, plan.Actions, [.. plan.Advice.Distinct()]);
+        return new TeamPlan(index, plan.Actions, [.. AdviseOnConsent(readings), .. plan.Advice.Distinct()]);
     }
 
     // After a switchover, applications still mount the Secret of a predecessor that is deleted since.
@@ -78,7 +78,7 @@ internal sealed class TeamSecrets
         var isOurs = reading.Secret is { } found && (entry.Namespace == home
             ? found.GetLabel(ClusterLabels.Cluster) == cluster.Metadata.Name || IsOwned(found)
             : IsCopy(found, TeamUsers.OwnerOf(cluster)));
-        if (!isWanted || !CheckConsent(entry, reading.Namespace, plan))
+        if (!isWanted || !Consents(reading.Namespace))
         {
             plan.Actions.AddRange(isOurs ? [new DeleteObject(reading.Secret!, Reasons.ObjectNotWanted) { Subject = $"{entry}" }] : []);
             return isOurs;
@@ -95,19 +95,24 @@ internal sealed class TeamSecrets
         return true;
     }
 
-    private bool CheckConsent(KeptSecret entry, V1Namespace? team, PlanBuilder plan)
-    {
-        var label = TeamUsers.ConsentLabel(cluster);
-        var exists = team is { Metadata.DeletionTimestamp: null };
-        if (exists && team.GetLabel(label) == "true")
-        {
-            return true;
-        }
+    private bool Consents(V1Namespace? team) =>
+        team is { Metadata.DeletionTimestamp: null } && team.GetLabel(TeamUsers.ConsentLabel(cluster)) == "true";
 
-        plan.Advice.Add(new(Reasons.ConsentMissing,
-            $"The user {entry.User} gets its Secret when the namespace {entry.Namespace} {(exists ? "consents" : "exists and consents")}: "
-                + $"'kubectl label namespace {entry.Namespace} {label}=true --overwrite'."));
-        return false;
+    // One message for all, because the status shows only a few.
+    private IEnumerable<PlannedAdvice> AdviseOnConsent(IReadOnlyDictionary<KeptSecret, SecretReading> readings)
+    {
+        var waiting = wanted.Where(entry => entry.Namespace != home && readings[entry] is { Failure: null } it && !Consents(it.Namespace))
+            .DistinctBy(entry => entry.Namespace).ToList();
+        var missing = waiting.Where(entry => readings[entry].Namespace is not { Metadata.DeletionTimestamp: null }).ToList();
+        return waiting.Count == 0 ? [] :
+        [
+            new(Reasons.ConsentMissing,
+                "Users get their Secrets when their namespaces consent: "
+                    + $"'kubectl label namespace {NamesOf(waiting)} {TeamUsers.ConsentLabel(cluster)}=true --overwrite'."
+                    + (missing.Count == 0 ? "" : $" These do not exist: {NamesOf(missing)}.")),
+        ];
+
+        static string NamesOf(List<KeptSecret> entries) => string.Join(' ', entries.Select(entry => entry.Namespace));
     }
 
     private void PlanCopy(KeptSecret entry, V1Secret? copy, PlanBuilder plan)
@@ -119,7 +124,7 @@ internal sealed class TeamSecrets
             if (secrets.Given(secrets.Names.OfUser(entry.User)) is { } other && original is null)
             {
                 plan.Advice.Add(new(Reasons.TeamSecretBlocked,
-                    $"{entry} cannot be made, because Secret/{other.Secret.Name()} in {home} is not the operator's. Give that another name."));
+                    $"{entry} cannot be made, because Secret/{other.Secret.Name()} in {home} is not the operator's. Rename that one."));
             }
 
             return;
@@ -135,8 +140,8 @@ internal sealed class TeamSecrets
         (metadata.NamespaceProperty, metadata.Labels) = (entry.Namespace, null);
         metadata.Annotations[CopyAnnotation] = TeamUsers.OwnerOf(cluster);
         var target = new V1Secret { ApiVersion = "v1", Kind = "Secret", Metadata = metadata, Data = original.Secret.Data };
-        plan.Actions.Add(
-            new ApplyObject(target, IsNew: copy is null, copy is null ? Reasons.ObjectMissing : Reasons.ObjectChanged) { Subject = $"{entry}" });
+        var reason = copy is null ? Reasons.ObjectMissing : Reasons.ObjectChanged;
+        plan.Actions.Add(new ApplyObject(target, IsNew: copy is null, reason) { Subject = $"{entry}" });
     }
 }
 

@@ -44,6 +44,14 @@ public sealed class TeamTests
     }
 
     [Fact]
+    public void One_command_names_all_namespaces_that_have_not_consented()
+    {
+        List([.. "aacdef".Select((team, number) => new AuthUser { Name = $"user{number}", Namespace = $"{team}" })]);
+
+        Assert.Contains("label namespace c d e f consent.", Assert.Single(advice).Message, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public void A_reverted_team_loses_its_user_and_both_Secrets_also_when_the_status_is_lost()
     {
         List(Billing);
