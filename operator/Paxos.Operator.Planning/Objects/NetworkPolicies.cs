@@ -75,7 +75,8 @@ internal static class NetworkPolicies
         { NetworkPolicy.ClientsFrom: { } peers } =>
             KubernetesJson.Deserialize<V1NetworkPolicyIngressRule>($$"""{"from": {{peers}} }""").FromProperty,
         { Clients.Service.Type: ServiceType.NodePort or ServiceType.LoadBalancer } => null,
-        _ => HasEarlierDefaults(cluster) ? null : [new() { NamespaceSelector = LabelSelectorFor(NamespaceLabel, TeamUsers.HomeOf(cluster)) }],
+        _ when HasEarlierDefaults(cluster) => null,
+        _ => [new() { NamespaceSelector = LabelSelectorFor(NamespaceLabel, TeamUsers.HomeOf(cluster)) }],
     };
 
     // With the consent in the selector, withdrawing it takes effect without the operator.
@@ -86,7 +87,8 @@ internal static class NetworkPolicies
         return new() { NamespaceSelector = selector };
     }
 
-    private static V1LabelSelector AnyValueOf(string key) => new() { MatchExpressions = [new() { Key = key, OperatorProperty = "Exists" }] };
+    private static V1LabelSelector AnyValueOf(string key) =>
+        new() { MatchExpressions = [new() { Key = key, OperatorProperty = "Exists" }] };
 
     private static V1LabelSelector LabelSelectorFor(string key, string value) => new()
     {

@@ -15,7 +15,7 @@ namespace Paxos.Operator.Planning.Teams;
 /// <remarks>What a team does or leaves undone is only advice: it must not make the cluster unready, or delay its repairs.</remarks>
 internal sealed class TeamSecrets
 {
-    /// <summary>On a copy: <see cref="TeamUsers.OwnerOf"/>. The cluster's label would give it to a team's own cluster of that name.</summary>
+    /// <summary>On a copy: <see cref="TeamUsers.OwnerOf"/>. The cluster's label would give it to a team's cluster of that name.</summary>
     private const string CopyAnnotation = $"{ClusterLabels.Prefix}copy-of";
 
     private readonly PaxosCluster cluster;

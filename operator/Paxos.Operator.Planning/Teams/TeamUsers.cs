@@ -31,7 +31,8 @@ internal static class TeamUsers
     public static string QualifiedName(AuthUser user) => user.Namespace is { } team ? $"{team}/{user.Name}" : user.Name;
 
     /// <summary>Returns the spec with the names that its users have in the store.</summary>
-    public static AuthSpec InStore(AuthSpec auth) => auth with { Users = [.. auth.Users.Select(user => user with { Name = LoginOf(user) })] };
+    public static AuthSpec InStore(AuthSpec auth) =>
+        auth with { Users = [.. auth.Users.Select(user => user with { Name = LoginOf(user) })] };
 
     /// <summary>Whether a team other than the user's present one knows what is in the Secret.</summary>
     public static bool IsOfFormerTeam(StoredSecret? secret, AuthUser user) =>

@@ -12,7 +12,7 @@ using Paxos.Operator.Runtime.Watching;
 
 namespace Paxos.Operator.Clusters;
 
-/// <summary>Reads and writes what <see cref="TeamSecrets"/> decides on: users' Secrets in other namespaces, and the index of them.</summary>
+/// <summary>Reads and writes what <see cref="TeamSecrets"/> decides on: users' Secrets in other namespaces, and their index.</summary>
 internal sealed partial class TeamAdmin(KubernetesClient client, EntityStore<V1ServiceAccount> accounts, ILogger<TeamAdmin> logger)
 {
     // The index goes with the cluster's namespace, and possibly before the resource.

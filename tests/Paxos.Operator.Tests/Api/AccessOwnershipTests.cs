@@ -149,8 +149,8 @@ public sealed class AccessOwnershipTests
     private void Interrupt(AuthSpec auth, int after) =>
         store = AccessChange.Between(store, auth, Owner).Take(after).Aggregate(store, SimulatedUsers.Apply);
 
-    private void MakeByHand(string name) =>
-        store = new AccessChange[] { new AddRole(name), new AddUser(name), new GrantRole(name, name) }.Aggregate(store, SimulatedUsers.Apply);
+    private void MakeByHand(string name) => store = new AccessChange[] { new AddRole(name), new AddUser(name), new GrantRole(name, name) }
+        .Aggregate(store, SimulatedUsers.Apply);
 
     private List<string> Describe() =>
     [

@@ -56,7 +56,7 @@ public sealed class PodMonitorTests : IDisposable
 
     private static bool Passes(JsonNode rule, V1PodTemplateSpec pod, V1Container container)
     {
-        var labels = pod.Labels().ToDictionary(label => $"__meta_kubernetes_pod_label_{Regex.Replace(label.Key, @"\W", "_")}", it => it.Value);
+        var labels = pod.Labels().ToDictionary(it => $"__meta_kubernetes_pod_label_{Regex.Replace(it.Key, @"\W", "_")}", it => it.Value);
         labels["__meta_kubernetes_pod_container_name"] = container.Name;
         var value = labels.GetValueOrDefault((string)rule["sourceLabels"]![0]!, "");
         return Regex.IsMatch(value, $"^(?:{rule["regex"]})$") == ((string?)rule["action"] == "keep");

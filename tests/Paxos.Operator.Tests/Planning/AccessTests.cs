@@ -199,6 +199,7 @@ public sealed class AccessTests
         }
 
         AccessState state = new(IsEnabled: true, roles, users);
-        roles[AccessRecord.Role] = AccessChange.Between(state, Listed, Owner).Aggregate(state, SimulatedUsers.Apply).Roles[AccessRecord.Role];
+        state = AccessChange.Between(state, Listed, Owner).Aggregate(state, SimulatedUsers.Apply);
+        roles[AccessRecord.Role] = state.Roles[AccessRecord.Role];
     }
 }
