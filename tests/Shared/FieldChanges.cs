@@ -34,7 +34,7 @@ internal static class FieldChanges
           anonymousMemberList: true
           roles: [{name: shop, permissions: [{access: Read, prefix: /shop/}, {access: Write, key: last}]}]
           users:
-          - {name: shop, roles: [shop], certificate: true}
+          - {name: shop, roles: [shop], certificate: true, namespace: shop}
           - {name: app, passwordSecret: {name: app, key: phrase}}
           - {name: old, ensure: Absent}
         ---

@@ -30,9 +30,11 @@ public sealed class PodSettingTests
         // That case has others in their place.
         "spec.backup.destination.volume.claimName", "spec.bootstrap.fromBackup.destination.volume.claimName",
         "spec.bootstrap.fromBackup.revision", "spec.bootstrap.fromBackup.name", "spec.learners.serviceAccount.name",
+        "spec.learners.replicas",
 
         // These have tests of their own.
         "spec.layout", "spec.acceptors.storage.maxSize", "spec.learners.storage.maxSize", "spec.networkPolicy.clientsFrom",
+        "spec.insecure",
 
         // The CronJob that verifies is kept beside these objects.
         "spec.backup.verifySchedule",

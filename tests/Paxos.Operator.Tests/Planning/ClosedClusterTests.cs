@@ -86,6 +86,8 @@ public sealed class ClosedClusterTests
         var simulation = Found("0.8.0", lines);
         simulation.Cluster = simulation.Cluster with { Status = simulation.Cluster.Status with { Security = null, Defaults = null } };
         simulation.Objects.OfType<V1PersistentVolumeClaim>().ToList().ForEach(it => it.Metadata.Annotations.Remove(SecurityRecord.Mark));
+        var roles = simulation.Access!.Roles.Where(role => role.Key != AccessRecord.Role).ToDictionary();
+        simulation.Access = simulation.Access with { Roles = roles };
         if (isRecreated)
         {
             Recreate(simulation);

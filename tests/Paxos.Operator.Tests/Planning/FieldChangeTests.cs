@@ -87,12 +87,15 @@ public sealed class FieldChangeTests
         return true;
     }
 
-    // A volume cannot shrink, and TLS is left through the stage that accepts plaintext.
+    // A volume cannot shrink, TLS and users go only when the spec says so, and TLS is left through the stage that accepts plaintext.
     private static void AssertComesBack(SimulatedCluster world)
     {
         var (first, last) = (FieldChanges.Base.Spec, world.Cluster.Spec);
         var spec = first with
         {
+            Insecure = true,
+            Tls = new() { Source = TlsSource.None },
+            Auth = new() { Enabled = false },
             Acceptors = first.Acceptors with { Storage = new() { Size = last.Acceptors.Storage.Size } },
             Learners = first.Learners with { Storage = new() { Size = last.Learners.Storage.Size } },
         };

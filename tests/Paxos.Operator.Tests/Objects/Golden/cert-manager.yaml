@@ -41,7 +41,7 @@ apiVersion: cert-manager.io/v1
 kind: Certificate
 metadata:
   annotations:
-    paxos.dev/applied-hash: fccee16357089bfa
+    paxos.dev/applied-hash: "510e348231d089f0"
   labels:
     app.kubernetes.io/name: paxos-node
     app.kubernetes.io/instance: paxos
@@ -90,7 +90,7 @@ spec:
   - "digital signature"
   - "server auth"
   duration: "2160h0m0s"
-  renewBefore: "864h0m0s"
+  renewBefore: "1584h0m0s"
   privateKey:
     algorithm: ECDSA
     size: 256

@@ -27,7 +27,8 @@ metadata:
     paxos.dev/acceptors: "3"
     paxos.dev/layout: Combined
     paxos.dev/defaults: "0.9"
-    paxos.dev/applied-hash: "6d66890a748db4f5"
+    paxos.dev/security: "{\"tls\":{\"source\":\"Operator\"},\"auth\":{\"enabled\":true},\"defaultUser\":true}"
+    paxos.dev/applied-hash: "5e3446778fb83ed3"
   labels:
     paxos.dev/cluster: combined
     paxos.dev/role: acceptor
@@ -50,7 +51,8 @@ metadata:
     paxos.dev/acceptors: "3"
     paxos.dev/layout: Combined
     paxos.dev/defaults: "0.9"
-    paxos.dev/applied-hash: fb2d97f17f5a3a8c
+    paxos.dev/security: "{\"tls\":{\"source\":\"Operator\"},\"auth\":{\"enabled\":true},\"defaultUser\":true}"
+    paxos.dev/applied-hash: "506a6124c80f0426"
   labels:
     paxos.dev/cluster: combined
     paxos.dev/role: acceptor
@@ -73,7 +75,8 @@ metadata:
     paxos.dev/acceptors: "3"
     paxos.dev/layout: Combined
     paxos.dev/defaults: "0.9"
-    paxos.dev/applied-hash: "6a73879f5ecbb3dc"
+    paxos.dev/security: "{\"tls\":{\"source\":\"Operator\"},\"auth\":{\"enabled\":true},\"defaultUser\":true}"
+    paxos.dev/applied-hash: "26f1fee6aa148e75"
   labels:
     paxos.dev/cluster: combined
     paxos.dev/role: acceptor
@@ -158,11 +161,107 @@ spec:
     paxos.dev/role: acceptor
   type: ClusterIP
 ---
+apiVersion: v1
+kind: Service
+metadata:
+  annotations:
+    paxos.dev/applied-hash: "8afc91d188e25d70"
+  labels:
+    app.kubernetes.io/name: paxos-node
+    app.kubernetes.io/instance: combined
+    app.kubernetes.io/managed-by: paxos-operator
+    paxos.dev/cluster: combined
+  name: combined-client-1
+  namespace: prod
+  ownerReferences:
+  - apiVersion: paxos.dev/v1alpha1
+    blockOwnerDeletion: true
+    controller: true
+    kind: PaxosCluster
+    name: combined
+    uid: "11111111-2222-3333-4444-555555555555"
+spec:
+  ports:
+  - appProtocol: tcp
+    name: client
+    port: 6001
+    protocol: TCP
+    targetPort: client
+  selector:
+    paxos.dev/cluster: combined
+    paxos.dev/role: acceptor
+    statefulset.kubernetes.io/pod-name: combined-acceptor1-0
+  type: ClusterIP
+---
+apiVersion: v1
+kind: Service
+metadata:
+  annotations:
+    paxos.dev/applied-hash: "10398d63db0a06e7"
+  labels:
+    app.kubernetes.io/name: paxos-node
+    app.kubernetes.io/instance: combined
+    app.kubernetes.io/managed-by: paxos-operator
+    paxos.dev/cluster: combined
+  name: combined-client-2
+  namespace: prod
+  ownerReferences:
+  - apiVersion: paxos.dev/v1alpha1
+    blockOwnerDeletion: true
+    controller: true
+    kind: PaxosCluster
+    name: combined
+    uid: "11111111-2222-3333-4444-555555555555"
+spec:
+  ports:
+  - appProtocol: tcp
+    name: client
+    port: 6001
+    protocol: TCP
+    targetPort: client
+  selector:
+    paxos.dev/cluster: combined
+    paxos.dev/role: acceptor
+    statefulset.kubernetes.io/pod-name: combined-acceptor2-0
+  type: ClusterIP
+---
+apiVersion: v1
+kind: Service
+metadata:
+  annotations:
+    paxos.dev/applied-hash: "08fcb5185934a08a"
+  labels:
+    app.kubernetes.io/name: paxos-node
+    app.kubernetes.io/instance: combined
+    app.kubernetes.io/managed-by: paxos-operator
+    paxos.dev/cluster: combined
+  name: combined-client-3
+  namespace: prod
+  ownerReferences:
+  - apiVersion: paxos.dev/v1alpha1
+    blockOwnerDeletion: true
+    controller: true
+    kind: PaxosCluster
+    name: combined
+    uid: "11111111-2222-3333-4444-555555555555"
+spec:
+  ports:
+  - appProtocol: tcp
+    name: client
+    port: 6001
+    protocol: TCP
+    targetPort: client
+  selector:
+    paxos.dev/cluster: combined
+    paxos.dev/role: acceptor
+    statefulset.kubernetes.io/pod-name: combined-acceptor3-0
+  type: ClusterIP
+---
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:
   annotations:
-    paxos.dev/applied-hash: "4d9602b2517f910b"
+    paxos.dev/applied-hash: "2ae852c19df30073"
   labels:
     app.kubernetes.io/name: paxos-node
     app.kubernetes.io/instance: combined
@@ -193,10 +292,11 @@ spec:
       protocol: TCP
   - from:
     - namespaceSelector:
-        matchLabels:
-          paxos.dev/scrape: "true"
+        matchExpressions:
+        - key: kubernetes.io/metadata.name
+          operator: Exists
     ports:
-    - port: 8000
+    - port: 9090
       protocol: TCP
   podSelector:
     matchLabels:
@@ -208,7 +308,7 @@ apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:
   annotations:
-    paxos.dev/applied-hash: ebc89f8db45a9234
+    paxos.dev/applied-hash: b4b8af53816dfce4
   labels:
     app.kubernetes.io/name: paxos-node
     app.kubernetes.io/instance: combined
@@ -225,7 +325,17 @@ metadata:
     uid: "11111111-2222-3333-4444-555555555555"
 spec:
   ingress:
-  - ports:
+  - from:
+    - podSelector:
+        matchLabels:
+          paxos.dev/cluster: combined
+    - podSelector:
+        matchLabels:
+          app.kubernetes.io/name: paxos-operator
+    - namespaceSelector:
+        matchLabels:
+          kubernetes.io/metadata.name: prod
+    ports:
     - port: 6001
       protocol: TCP
   podSelector:
@@ -267,7 +377,7 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   annotations:
-    paxos.dev/applied-hash: "607188dbafbd068a"
+    paxos.dev/applied-hash: "679c330afe2bfdcb"
   labels:
     app.kubernetes.io/name: paxos-node
     app.kubernetes.io/instance: combined
@@ -299,7 +409,8 @@ spec:
     metadata:
       annotations:
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: tmp
-        paxos.dev/template-hash: f9ecc4c1662ab092
+        paxos.dev/initial-root: combined-root
+        paxos.dev/template-hash: "07cb994e4051163d"
       labels:
         app.kubernetes.io/name: paxos-node
         app.kubernetes.io/instance: combined
@@ -309,6 +420,7 @@ spec:
         paxos.dev/role: acceptor
         paxos.dev/node: acceptor1
         paxos.dev/version: "0.9.0"
+        paxos.dev/tls: enabled
     spec:
       affinity:
         podAntiAffinity:
@@ -376,8 +488,30 @@ spec:
           value: information
         - name: PAXOS_LOG_FORMAT
           value: text
+        - name: PAXOS_METRICS_PORT
+          value: "9090"
         - name: PAXOS_CLUSTER_NAME
           value: combined
+        - name: PAXOS_PEER_CERT_FILE
+          value: "/etc/paxos/tls/acceptor1.crt"
+        - name: PAXOS_PEER_KEY_FILE
+          value: "/etc/paxos/tls/acceptor1.key"
+        - name: PAXOS_PEER_TRUSTED_CA_FILE
+          value: "/etc/paxos/tls/nodes-ca.crt"
+        - name: PAXOS_CERT_FILE
+          value: "/etc/paxos/tls/server.crt"
+        - name: PAXOS_KEY_FILE
+          value: "/etc/paxos/tls/server.key"
+        - name: PAXOS_TRUSTED_CA_FILE
+          value: "/etc/paxos/tls/clients-ca.crt"
+        - name: PAXOS_WEB_PASSWORD_FILE
+          value: "/etc/paxos/tls/password"
+        - name: PAXOS_CLIENT_CERT_AUTH
+          value: "true"
+        - name: PAXOS_CLIENT_CERT_OPTIONAL
+          value: "true"
+        - name: PAXOS_INITIAL_ROOT_PASSWORD_FILE
+          value: "/etc/paxos/root/password"
         image: "paxos-node:0.9.0"
         imagePullPolicy: IfNotPresent
         lifecycle:
@@ -389,7 +523,7 @@ spec:
           httpGet:
             path: "/healthz"
             port: web
-            scheme: HTTP
+            scheme: HTTPS
           periodSeconds: 10
           timeoutSeconds: 3
         name: node
@@ -400,6 +534,9 @@ spec:
         - containerPort: 7000
           name: peer
           protocol: TCP
+        - containerPort: 9090
+          name: metrics
+          protocol: TCP
         - containerPort: 6001
           name: client
           protocol: TCP
@@ -408,7 +545,7 @@ spec:
           httpGet:
             path: "/readyz"
             port: web
-            scheme: HTTP
+            scheme: HTTPS
           periodSeconds: 2
           timeoutSeconds: 3
         resizePolicy:
@@ -431,7 +568,7 @@ spec:
           httpGet:
             path: "/healthz"
             port: web
-            scheme: HTTP
+            scheme: HTTPS
           periodSeconds: 2
           timeoutSeconds: 3
         volumeMounts:
@@ -439,6 +576,12 @@ spec:
           name: tmp
         - mountPath: "/data"
           name: data
+        - mountPath: "/etc/paxos/tls"
+          name: paxos-tls
+          readOnly: true
+        - mountPath: "/etc/paxos/root"
+          name: paxos-root
+          readOnly: true
       enableServiceLinks: false
       securityContext:
         fsGroup: 10001
@@ -457,6 +600,25 @@ spec:
       - name: data
         persistentVolumeClaim:
           claimName: combined-acceptor1-g1
+      - name: paxos-tls
+        projected:
+          defaultMode: 288
+          sources:
+          - secret:
+              name: combined-trust
+          - secret:
+              name: combined-web
+          - secret:
+              name: combined-acceptor1-tls
+      - name: paxos-root
+        projected:
+          defaultMode: 288
+          sources:
+          - secret:
+              items:
+              - key: password
+                path: password
+              name: combined-root
   updateStrategy:
     type: OnDelete
 ---
@@ -464,7 +626,7 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   annotations:
-    paxos.dev/applied-hash: "1b4648366a284e5d"
+    paxos.dev/applied-hash: "09b3c4f6633394c7"
   labels:
     app.kubernetes.io/name: paxos-node
     app.kubernetes.io/instance: combined
@@ -496,7 +658,8 @@ spec:
     metadata:
       annotations:
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: tmp
-        paxos.dev/template-hash: f1e7abe07f797e55
+        paxos.dev/initial-root: combined-root
+        paxos.dev/template-hash: "2b04e3ae53ee3544"
       labels:
         app.kubernetes.io/name: paxos-node
         app.kubernetes.io/instance: combined
@@ -506,6 +669,7 @@ spec:
         paxos.dev/role: acceptor
         paxos.dev/node: acceptor2
         paxos.dev/version: "0.9.0"
+        paxos.dev/tls: enabled
     spec:
       affinity:
         podAntiAffinity:
@@ -573,8 +737,30 @@ spec:
           value: information
         - name: PAXOS_LOG_FORMAT
           value: text
+        - name: PAXOS_METRICS_PORT
+          value: "9090"
         - name: PAXOS_CLUSTER_NAME
           value: combined
+        - name: PAXOS_PEER_CERT_FILE
+          value: "/etc/paxos/tls/acceptor2.crt"
+        - name: PAXOS_PEER_KEY_FILE
+          value: "/etc/paxos/tls/acceptor2.key"
+        - name: PAXOS_PEER_TRUSTED_CA_FILE
+          value: "/etc/paxos/tls/nodes-ca.crt"
+        - name: PAXOS_CERT_FILE
+          value: "/etc/paxos/tls/server.crt"
+        - name: PAXOS_KEY_FILE
+          value: "/etc/paxos/tls/server.key"
+        - name: PAXOS_TRUSTED_CA_FILE
+          value: "/etc/paxos/tls/clients-ca.crt"
+        - name: PAXOS_WEB_PASSWORD_FILE
+          value: "/etc/paxos/tls/password"
+        - name: PAXOS_CLIENT_CERT_AUTH
+          value: "true"
+        - name: PAXOS_CLIENT_CERT_OPTIONAL
+          value: "true"
+        - name: PAXOS_INITIAL_ROOT_PASSWORD_FILE
+          value: "/etc/paxos/root/password"
         image: "paxos-node:0.9.0"
         imagePullPolicy: IfNotPresent
         lifecycle:
@@ -586,7 +772,7 @@ spec:
           httpGet:
             path: "/healthz"
             port: web
-            scheme: HTTP
+            scheme: HTTPS
           periodSeconds: 10
           timeoutSeconds: 3
         name: node
@@ -597,6 +783,9 @@ spec:
         - containerPort: 7000
           name: peer
           protocol: TCP
+        - containerPort: 9090
+          name: metrics
+          protocol: TCP
         - containerPort: 6001
           name: client
           protocol: TCP
@@ -605,7 +794,7 @@ spec:
           httpGet:
             path: "/readyz"
             port: web
-            scheme: HTTP
+            scheme: HTTPS
           periodSeconds: 2
           timeoutSeconds: 3
         resizePolicy:
@@ -628,7 +817,7 @@ spec:
           httpGet:
             path: "/healthz"
             port: web
-            scheme: HTTP
+            scheme: HTTPS
           periodSeconds: 2
           timeoutSeconds: 3
         volumeMounts:
@@ -636,6 +825,12 @@ spec:
           name: tmp
         - mountPath: "/data"
           name: data
+        - mountPath: "/etc/paxos/tls"
+          name: paxos-tls
+          readOnly: true
+        - mountPath: "/etc/paxos/root"
+          name: paxos-root
+          readOnly: true
       enableServiceLinks: false
       securityContext:
         fsGroup: 10001
@@ -654,6 +849,25 @@ spec:
       - name: data
         persistentVolumeClaim:
           claimName: combined-acceptor2-g1
+      - name: paxos-tls
+        projected:
+          defaultMode: 288
+          sources:
+          - secret:
+              name: combined-trust
+          - secret:
+              name: combined-web
+          - secret:
+              name: combined-acceptor2-tls
+      - name: paxos-root
+        projected:
+          defaultMode: 288
+          sources:
+          - secret:
+              items:
+              - key: password
+                path: password
+              name: combined-root
   updateStrategy:
     type: OnDelete
 ---
@@ -661,7 +875,7 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   annotations:
-    paxos.dev/applied-hash: "31904a12d9a511a6"
+    paxos.dev/applied-hash: "3f519c6c620a6faa"
   labels:
     app.kubernetes.io/name: paxos-node
     app.kubernetes.io/instance: combined
@@ -693,7 +907,8 @@ spec:
     metadata:
       annotations:
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: tmp
-        paxos.dev/template-hash: "9bad66029070cead"
+        paxos.dev/initial-root: combined-root
+        paxos.dev/template-hash: "26c59992287b03ff"
       labels:
         app.kubernetes.io/name: paxos-node
         app.kubernetes.io/instance: combined
@@ -703,6 +918,7 @@ spec:
         paxos.dev/role: acceptor
         paxos.dev/node: acceptor3
         paxos.dev/version: "0.9.0"
+        paxos.dev/tls: enabled
     spec:
       affinity:
         podAntiAffinity:
@@ -770,8 +986,30 @@ spec:
           value: information
         - name: PAXOS_LOG_FORMAT
           value: text
+        - name: PAXOS_METRICS_PORT
+          value: "9090"
         - name: PAXOS_CLUSTER_NAME
           value: combined
+        - name: PAXOS_PEER_CERT_FILE
+          value: "/etc/paxos/tls/acceptor3.crt"
+        - name: PAXOS_PEER_KEY_FILE
+          value: "/etc/paxos/tls/acceptor3.key"
+        - name: PAXOS_PEER_TRUSTED_CA_FILE
+          value: "/etc/paxos/tls/nodes-ca.crt"
+        - name: PAXOS_CERT_FILE
+          value: "/etc/paxos/tls/server.crt"
+        - name: PAXOS_KEY_FILE
+          value: "/etc/paxos/tls/server.key"
+        - name: PAXOS_TRUSTED_CA_FILE
+          value: "/etc/paxos/tls/clients-ca.crt"
+        - name: PAXOS_WEB_PASSWORD_FILE
+          value: "/etc/paxos/tls/password"
+        - name: PAXOS_CLIENT_CERT_AUTH
+          value: "true"
+        - name: PAXOS_CLIENT_CERT_OPTIONAL
+          value: "true"
+        - name: PAXOS_INITIAL_ROOT_PASSWORD_FILE
+          value: "/etc/paxos/root/password"
         image: "paxos-node:0.9.0"
         imagePullPolicy: IfNotPresent
         lifecycle:
@@ -783,7 +1021,7 @@ spec:
           httpGet:
             path: "/healthz"
             port: web
-            scheme: HTTP
+            scheme: HTTPS
           periodSeconds: 10
           timeoutSeconds: 3
         name: node
@@ -794,6 +1032,9 @@ spec:
         - containerPort: 7000
           name: peer
           protocol: TCP
+        - containerPort: 9090
+          name: metrics
+          protocol: TCP
         - containerPort: 6001
           name: client
           protocol: TCP
@@ -802,7 +1043,7 @@ spec:
           httpGet:
             path: "/readyz"
             port: web
-            scheme: HTTP
+            scheme: HTTPS
           periodSeconds: 2
           timeoutSeconds: 3
         resizePolicy:
@@ -825,7 +1066,7 @@ spec:
           httpGet:
             path: "/healthz"
             port: web
-            scheme: HTTP
+            scheme: HTTPS
           periodSeconds: 2
           timeoutSeconds: 3
         volumeMounts:
@@ -833,6 +1074,12 @@ spec:
           name: tmp
         - mountPath: "/data"
           name: data
+        - mountPath: "/etc/paxos/tls"
+          name: paxos-tls
+          readOnly: true
+        - mountPath: "/etc/paxos/root"
+          name: paxos-root
+          readOnly: true
       enableServiceLinks: false
       securityContext:
         fsGroup: 10001
@@ -851,5 +1098,24 @@ spec:
       - name: data
         persistentVolumeClaim:
           claimName: combined-acceptor3-g1
+      - name: paxos-tls
+        projected:
+          defaultMode: 288
+          sources:
+          - secret:
+              name: combined-trust
+          - secret:
+              name: combined-web
+          - secret:
+              name: combined-acceptor3-tls
+      - name: paxos-root
+        projected:
+          defaultMode: 288
+          sources:
+          - secret:
+              items:
+              - key: password
+                path: password
+              name: combined-root
   updateStrategy:
     type: OnDelete

@@ -26,7 +26,8 @@ metadata:
     argocd.argoproj.io/sync-options: "Prune=false,Delete=false"
     paxos.dev/acceptors: "3"
     paxos.dev/defaults: "0.9"
-    paxos.dev/applied-hash: dd5e2bcfe97fe5ed
+    paxos.dev/security: "{\"tls\":{\"source\":\"Operator\"},\"auth\":{\"enabled\":true},\"defaultUser\":true}"
+    paxos.dev/applied-hash: "565ed94cd750c72d"
   labels:
     paxos.dev/cluster: paxos
     paxos.dev/role: acceptor
@@ -48,7 +49,8 @@ metadata:
     argocd.argoproj.io/sync-options: "Prune=false,Delete=false"
     paxos.dev/acceptors: "3"
     paxos.dev/defaults: "0.9"
-    paxos.dev/applied-hash: "64310e677381eb56"
+    paxos.dev/security: "{\"tls\":{\"source\":\"Operator\"},\"auth\":{\"enabled\":true},\"defaultUser\":true}"
+    paxos.dev/applied-hash: "23e40275a0f037d3"
   labels:
     paxos.dev/cluster: paxos
     paxos.dev/role: acceptor
@@ -70,7 +72,8 @@ metadata:
     argocd.argoproj.io/sync-options: "Prune=false,Delete=false"
     paxos.dev/acceptors: "3"
     paxos.dev/defaults: "0.9"
-    paxos.dev/applied-hash: "86f8ba8aa9853c5f"
+    paxos.dev/security: "{\"tls\":{\"source\":\"Operator\"},\"auth\":{\"enabled\":true},\"defaultUser\":true}"
+    paxos.dev/applied-hash: fac9ef881a8990bf
   labels:
     paxos.dev/cluster: paxos
     paxos.dev/role: acceptor
@@ -91,7 +94,8 @@ metadata:
   annotations:
     argocd.argoproj.io/sync-options: "Prune=false,Delete=false"
     paxos.dev/defaults: "0.9"
-    paxos.dev/applied-hash: "7a2334308c2b2969"
+    paxos.dev/security: "{\"tls\":{\"source\":\"Operator\"},\"auth\":{\"enabled\":true},\"defaultUser\":true}"
+    paxos.dev/applied-hash: d370911b73f9fa08
   labels:
     paxos.dev/cluster: paxos
     paxos.dev/role: learner
@@ -112,7 +116,8 @@ metadata:
   annotations:
     argocd.argoproj.io/sync-options: "Prune=false,Delete=false"
     paxos.dev/defaults: "0.9"
-    paxos.dev/applied-hash: dabcea9231a9ceac
+    paxos.dev/security: "{\"tls\":{\"source\":\"Operator\"},\"auth\":{\"enabled\":true},\"defaultUser\":true}"
+    paxos.dev/applied-hash: "64776ec4604be89f"
   labels:
     paxos.dev/cluster: paxos
     paxos.dev/role: learner
@@ -197,11 +202,75 @@ spec:
     paxos.dev/role: client
   type: ClusterIP
 ---
+apiVersion: v1
+kind: Service
+metadata:
+  annotations:
+    paxos.dev/applied-hash: "8d04efd053ce2e52"
+  labels:
+    app.kubernetes.io/name: paxos-node
+    app.kubernetes.io/instance: paxos
+    app.kubernetes.io/managed-by: paxos-operator
+    paxos.dev/cluster: paxos
+  name: paxos-client-1
+  namespace: prod
+  ownerReferences:
+  - apiVersion: paxos.dev/v1alpha1
+    blockOwnerDeletion: true
+    controller: true
+    kind: PaxosCluster
+    name: paxos
+    uid: "11111111-2222-3333-4444-555555555555"
+spec:
+  ports:
+  - appProtocol: tcp
+    name: client
+    port: 6001
+    protocol: TCP
+    targetPort: client
+  selector:
+    paxos.dev/cluster: paxos
+    paxos.dev/role: client
+    statefulset.kubernetes.io/pod-name: paxos-client-1
+  type: ClusterIP
+---
+apiVersion: v1
+kind: Service
+metadata:
+  annotations:
+    paxos.dev/applied-hash: "1509dee08fc4c922"
+  labels:
+    app.kubernetes.io/name: paxos-node
+    app.kubernetes.io/instance: paxos
+    app.kubernetes.io/managed-by: paxos-operator
+    paxos.dev/cluster: paxos
+  name: paxos-client-2
+  namespace: prod
+  ownerReferences:
+  - apiVersion: paxos.dev/v1alpha1
+    blockOwnerDeletion: true
+    controller: true
+    kind: PaxosCluster
+    name: paxos
+    uid: "11111111-2222-3333-4444-555555555555"
+spec:
+  ports:
+  - appProtocol: tcp
+    name: client
+    port: 6001
+    protocol: TCP
+    targetPort: client
+  selector:
+    paxos.dev/cluster: paxos
+    paxos.dev/role: client
+    statefulset.kubernetes.io/pod-name: paxos-client-2
+  type: ClusterIP
+---
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:
   annotations:
-    paxos.dev/applied-hash: "06701e54abb5899d"
+    paxos.dev/applied-hash: f038e76d0bf1e092
   labels:
     app.kubernetes.io/name: paxos-node
     app.kubernetes.io/instance: paxos
@@ -232,10 +301,11 @@ spec:
       protocol: TCP
   - from:
     - namespaceSelector:
-        matchLabels:
-          paxos.dev/scrape: "true"
+        matchExpressions:
+        - key: kubernetes.io/metadata.name
+          operator: Exists
     ports:
-    - port: 8000
+    - port: 9090
       protocol: TCP
   podSelector:
     matchLabels:
@@ -247,7 +317,7 @@ apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:
   annotations:
-    paxos.dev/applied-hash: c28b39c3de035d1a
+    paxos.dev/applied-hash: "345cea62224e0f5f"
   labels:
     app.kubernetes.io/name: paxos-node
     app.kubernetes.io/instance: paxos
@@ -264,7 +334,17 @@ metadata:
     uid: "11111111-2222-3333-4444-555555555555"
 spec:
   ingress:
-  - ports:
+  - from:
+    - podSelector:
+        matchLabels:
+          paxos.dev/cluster: paxos
+    - podSelector:
+        matchLabels:
+          app.kubernetes.io/name: paxos-operator
+    - namespaceSelector:
+        matchLabels:
+          kubernetes.io/metadata.name: prod
+    ports:
     - port: 6001
       protocol: TCP
   podSelector:
@@ -392,7 +472,7 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   annotations:
-    paxos.dev/applied-hash: "2a191dbbe6b975f0"
+    paxos.dev/applied-hash: eaee20c1d461ceeb
   labels:
     app.kubernetes.io/name: paxos-node
     app.kubernetes.io/instance: paxos
@@ -424,7 +504,7 @@ spec:
     metadata:
       annotations:
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: tmp
-        paxos.dev/template-hash: bb2323b620e620e2
+        paxos.dev/template-hash: "1bfd369360e011a8"
       labels:
         app.kubernetes.io/name: paxos-node
         app.kubernetes.io/instance: paxos
@@ -434,6 +514,7 @@ spec:
         paxos.dev/role: acceptor
         paxos.dev/node: acceptor1
         paxos.dev/version: "0.9.0"
+        paxos.dev/tls: enabled
     spec:
       affinity:
         podAntiAffinity:
@@ -496,8 +577,26 @@ spec:
           value: information
         - name: PAXOS_LOG_FORMAT
           value: text
+        - name: PAXOS_PUBLIC_PAGES
+          value: "true"
+        - name: PAXOS_METRICS_PORT
+          value: "9090"
         - name: PAXOS_CLUSTER_NAME
           value: paxos
+        - name: PAXOS_PEER_CERT_FILE
+          value: "/etc/paxos/tls/acceptor1.crt"
+        - name: PAXOS_PEER_KEY_FILE
+          value: "/etc/paxos/tls/acceptor1.key"
+        - name: PAXOS_PEER_TRUSTED_CA_FILE
+          value: "/etc/paxos/tls/nodes-ca.crt"
+        - name: PAXOS_CERT_FILE
+          value: "/etc/paxos/tls/server.crt"
+        - name: PAXOS_KEY_FILE
+          value: "/etc/paxos/tls/server.key"
+        - name: PAXOS_TRUSTED_CA_FILE
+          value: "/etc/paxos/tls/clients-ca.crt"
+        - name: PAXOS_WEB_PASSWORD_FILE
+          value: "/etc/paxos/tls/password"
         image: "paxos-node:0.9.0"
         imagePullPolicy: IfNotPresent
         livenessProbe:
@@ -505,7 +604,7 @@ spec:
           httpGet:
             path: "/healthz"
             port: web
-            scheme: HTTP
+            scheme: HTTPS
           periodSeconds: 10
           timeoutSeconds: 3
         name: node
@@ -516,12 +615,15 @@ spec:
         - containerPort: 7000
           name: peer
           protocol: TCP
+        - containerPort: 9090
+          name: metrics
+          protocol: TCP
         readinessProbe:
           failureThreshold: 1
           httpGet:
             path: "/readyz"
             port: web
-            scheme: HTTP
+            scheme: HTTPS
           periodSeconds: 2
           timeoutSeconds: 3
         resizePolicy:
@@ -544,7 +646,7 @@ spec:
           httpGet:
             path: "/healthz"
             port: web
-            scheme: HTTP
+            scheme: HTTPS
           periodSeconds: 2
           timeoutSeconds: 3
         volumeMounts:
@@ -552,6 +654,9 @@ spec:
           name: tmp
         - mountPath: "/data"
           name: data
+        - mountPath: "/etc/paxos/tls"
+          name: paxos-tls
+          readOnly: true
       enableServiceLinks: false
       securityContext:
         fsGroup: 10001
@@ -570,6 +675,16 @@ spec:
       - name: data
         persistentVolumeClaim:
           claimName: paxos-acceptor1-g1
+      - name: paxos-tls
+        projected:
+          defaultMode: 288
+          sources:
+          - secret:
+              name: paxos-trust
+          - secret:
+              name: paxos-web
+          - secret:
+              name: paxos-acceptor1-tls
   updateStrategy:
     type: OnDelete
 ---
@@ -577,7 +692,7 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   annotations:
-    paxos.dev/applied-hash: "27c1564d167f19b3"
+    paxos.dev/applied-hash: "972273f7d738ff74"
   labels:
     app.kubernetes.io/name: paxos-node
     app.kubernetes.io/instance: paxos
@@ -609,7 +724,7 @@ spec:
     metadata:
       annotations:
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: tmp
-        paxos.dev/template-hash: fae997662001deb7
+        paxos.dev/template-hash: ab69f3e0fe9b02cd
       labels:
         app.kubernetes.io/name: paxos-node
         app.kubernetes.io/instance: paxos
@@ -619,6 +734,7 @@ spec:
         paxos.dev/role: acceptor
         paxos.dev/node: acceptor2
         paxos.dev/version: "0.9.0"
+        paxos.dev/tls: enabled
     spec:
       affinity:
         podAntiAffinity:
@@ -681,8 +797,26 @@ spec:
           value: information
         - name: PAXOS_LOG_FORMAT
           value: text
+        - name: PAXOS_PUBLIC_PAGES
+          value: "true"
+        - name: PAXOS_METRICS_PORT
+          value: "9090"
         - name: PAXOS_CLUSTER_NAME
           value: paxos
+        - name: PAXOS_PEER_CERT_FILE
+          value: "/etc/paxos/tls/acceptor2.crt"
+        - name: PAXOS_PEER_KEY_FILE
+          value: "/etc/paxos/tls/acceptor2.key"
+        - name: PAXOS_PEER_TRUSTED_CA_FILE
+          value: "/etc/paxos/tls/nodes-ca.crt"
+        - name: PAXOS_CERT_FILE
+          value: "/etc/paxos/tls/server.crt"
+        - name: PAXOS_KEY_FILE
+          value: "/etc/paxos/tls/server.key"
+        - name: PAXOS_TRUSTED_CA_FILE
+          value: "/etc/paxos/tls/clients-ca.crt"
+        - name: PAXOS_WEB_PASSWORD_FILE
+          value: "/etc/paxos/tls/password"
         image: "paxos-node:0.9.0"
         imagePullPolicy: IfNotPresent
         livenessProbe:
@@ -690,7 +824,7 @@ spec:
           httpGet:
             path: "/healthz"
             port: web
-            scheme: HTTP
+            scheme: HTTPS
           periodSeconds: 10
           timeoutSeconds: 3
         name: node
@@ -701,12 +835,15 @@ spec:
         - containerPort: 7000
           name: peer
           protocol: TCP
+        - containerPort: 9090
+          name: metrics
+          protocol: TCP
         readinessProbe:
           failureThreshold: 1
           httpGet:
             path: "/readyz"
             port: web
-            scheme: HTTP
+            scheme: HTTPS
           periodSeconds: 2
           timeoutSeconds: 3
         resizePolicy:
@@ -729,7 +866,7 @@ spec:
           httpGet:
             path: "/healthz"
             port: web
-            scheme: HTTP
+            scheme: HTTPS
           periodSeconds: 2
           timeoutSeconds: 3
         volumeMounts:
@@ -737,6 +874,9 @@ spec:
           name: tmp
         - mountPath: "/data"
           name: data
+        - mountPath: "/etc/paxos/tls"
+          name: paxos-tls
+          readOnly: true
       enableServiceLinks: false
       securityContext:
         fsGroup: 10001
@@ -755,6 +895,16 @@ spec:
       - name: data
         persistentVolumeClaim:
           claimName: paxos-acceptor2-g1
+      - name: paxos-tls
+        projected:
+          defaultMode: 288
+          sources:
+          - secret:
+              name: paxos-trust
+          - secret:
+              name: paxos-web
+          - secret:
+              name: paxos-acceptor2-tls
   updateStrategy:
     type: OnDelete
 ---
@@ -762,7 +912,7 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   annotations:
-    paxos.dev/applied-hash: fded0b9b35ad8315
+    paxos.dev/applied-hash: "75641e9d93098c55"
   labels:
     app.kubernetes.io/name: paxos-node
     app.kubernetes.io/instance: paxos
@@ -794,7 +944,7 @@ spec:
     metadata:
       annotations:
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: tmp
-        paxos.dev/template-hash: dfc87e39b7eaba54
+        paxos.dev/template-hash: "64c5af3c4346a740"
       labels:
         app.kubernetes.io/name: paxos-node
         app.kubernetes.io/instance: paxos
@@ -804,6 +954,7 @@ spec:
         paxos.dev/role: acceptor
         paxos.dev/node: acceptor3
         paxos.dev/version: "0.9.0"
+        paxos.dev/tls: enabled
     spec:
       affinity:
         podAntiAffinity:
@@ -866,8 +1017,26 @@ spec:
           value: information
         - name: PAXOS_LOG_FORMAT
           value: text
+        - name: PAXOS_PUBLIC_PAGES
+          value: "true"
+        - name: PAXOS_METRICS_PORT
+          value: "9090"
         - name: PAXOS_CLUSTER_NAME
           value: paxos
+        - name: PAXOS_PEER_CERT_FILE
+          value: "/etc/paxos/tls/acceptor3.crt"
+        - name: PAXOS_PEER_KEY_FILE
+          value: "/etc/paxos/tls/acceptor3.key"
+        - name: PAXOS_PEER_TRUSTED_CA_FILE
+          value: "/etc/paxos/tls/nodes-ca.crt"
+        - name: PAXOS_CERT_FILE
+          value: "/etc/paxos/tls/server.crt"
+        - name: PAXOS_KEY_FILE
+          value: "/etc/paxos/tls/server.key"
+        - name: PAXOS_TRUSTED_CA_FILE
+          value: "/etc/paxos/tls/clients-ca.crt"
+        - name: PAXOS_WEB_PASSWORD_FILE
+          value: "/etc/paxos/tls/password"
         image: "paxos-node:0.9.0"
         imagePullPolicy: IfNotPresent
         livenessProbe:
@@ -875,7 +1044,7 @@ spec:
           httpGet:
             path: "/healthz"
             port: web
-            scheme: HTTP
+            scheme: HTTPS
           periodSeconds: 10
           timeoutSeconds: 3
         name: node
@@ -886,12 +1055,15 @@ spec:
         - containerPort: 7000
           name: peer
           protocol: TCP
+        - containerPort: 9090
+          name: metrics
+          protocol: TCP
         readinessProbe:
           failureThreshold: 1
           httpGet:
             path: "/readyz"
             port: web
-            scheme: HTTP
+            scheme: HTTPS
           periodSeconds: 2
           timeoutSeconds: 3
         resizePolicy:
@@ -914,7 +1086,7 @@ spec:
           httpGet:
             path: "/healthz"
             port: web
-            scheme: HTTP
+            scheme: HTTPS
           periodSeconds: 2
           timeoutSeconds: 3
         volumeMounts:
@@ -922,6 +1094,9 @@ spec:
           name: tmp
         - mountPath: "/data"
           name: data
+        - mountPath: "/etc/paxos/tls"
+          name: paxos-tls
+          readOnly: true
       enableServiceLinks: false
       securityContext:
         fsGroup: 10001
@@ -940,6 +1115,16 @@ spec:
       - name: data
         persistentVolumeClaim:
           claimName: paxos-acceptor3-g1
+      - name: paxos-tls
+        projected:
+          defaultMode: 288
+          sources:
+          - secret:
+              name: paxos-trust
+          - secret:
+              name: paxos-web
+          - secret:
+              name: paxos-acceptor3-tls
   updateStrategy:
     type: OnDelete
 ---
@@ -947,7 +1132,7 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   annotations:
-    paxos.dev/applied-hash: d11248fbb9e475c7
+    paxos.dev/applied-hash: b3e54f4576b68724
   labels:
     app.kubernetes.io/name: paxos-node
     app.kubernetes.io/instance: paxos
@@ -979,7 +1164,7 @@ spec:
     metadata:
       annotations:
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: tmp
-        paxos.dev/template-hash: "078a42ed762d1a8f"
+        paxos.dev/template-hash: a74497bd2e20b838
       labels:
         app.kubernetes.io/name: paxos-node
         app.kubernetes.io/instance: paxos
@@ -988,6 +1173,7 @@ spec:
         paxos.dev/cluster: paxos
         paxos.dev/role: proposer
         paxos.dev/version: "0.9.0"
+        paxos.dev/tls: enabled
     spec:
       automountServiceAccountToken: false
       containers:
@@ -1043,8 +1229,26 @@ spec:
           value: information
         - name: PAXOS_LOG_FORMAT
           value: text
+        - name: PAXOS_PUBLIC_PAGES
+          value: "true"
+        - name: PAXOS_METRICS_PORT
+          value: "9090"
         - name: PAXOS_CLUSTER_NAME
           value: paxos
+        - name: PAXOS_PEER_CERT_FILE
+          value: "/etc/paxos/tls/proposer$(POD_NUMBER).crt"
+        - name: PAXOS_PEER_KEY_FILE
+          value: "/etc/paxos/tls/proposer$(POD_NUMBER).key"
+        - name: PAXOS_PEER_TRUSTED_CA_FILE
+          value: "/etc/paxos/tls/nodes-ca.crt"
+        - name: PAXOS_CERT_FILE
+          value: "/etc/paxos/tls/server.crt"
+        - name: PAXOS_KEY_FILE
+          value: "/etc/paxos/tls/server.key"
+        - name: PAXOS_TRUSTED_CA_FILE
+          value: "/etc/paxos/tls/clients-ca.crt"
+        - name: PAXOS_WEB_PASSWORD_FILE
+          value: "/etc/paxos/tls/password"
         image: "paxos-node:0.9.0"
         imagePullPolicy: IfNotPresent
         livenessProbe:
@@ -1052,7 +1256,7 @@ spec:
           httpGet:
             path: "/healthz"
             port: web
-            scheme: HTTP
+            scheme: HTTPS
           periodSeconds: 10
           timeoutSeconds: 3
         name: node
@@ -1063,12 +1267,15 @@ spec:
         - containerPort: 7000
           name: peer
           protocol: TCP
+        - containerPort: 9090
+          name: metrics
+          protocol: TCP
         readinessProbe:
           failureThreshold: 1
           httpGet:
             path: "/readyz"
             port: web
-            scheme: HTTP
+            scheme: HTTPS
           periodSeconds: 2
           timeoutSeconds: 3
         resizePolicy:
@@ -1091,12 +1298,15 @@ spec:
           httpGet:
             path: "/healthz"
             port: web
-            scheme: HTTP
+            scheme: HTTPS
           periodSeconds: 2
           timeoutSeconds: 3
         volumeMounts:
         - mountPath: "/tmp"
           name: tmp
+        - mountPath: "/etc/paxos/tls"
+          name: paxos-tls
+          readOnly: true
       enableServiceLinks: false
       securityContext:
         fsGroup: 10001
@@ -1120,6 +1330,16 @@ spec:
       - emptyDir:
           sizeLimit: "64Mi"
         name: tmp
+      - name: paxos-tls
+        projected:
+          defaultMode: 288
+          sources:
+          - secret:
+              name: paxos-trust
+          - secret:
+              name: paxos-web
+          - secret:
+              name: paxos-proposer-tls
   updateStrategy:
     type: OnDelete
 ---
@@ -1127,7 +1347,7 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   annotations:
-    paxos.dev/applied-hash: "7f76bc34e4d41074"
+    paxos.dev/applied-hash: "983f895be0c82742"
   labels:
     app.kubernetes.io/name: paxos-node
     app.kubernetes.io/instance: paxos
@@ -1159,7 +1379,7 @@ spec:
     metadata:
       annotations:
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: tmp
-        paxos.dev/template-hash: e714b8dfb16cb6e1
+        paxos.dev/template-hash: d78d8db22e2953d5
       labels:
         app.kubernetes.io/name: paxos-node
         app.kubernetes.io/instance: paxos
@@ -1168,6 +1388,7 @@ spec:
         paxos.dev/cluster: paxos
         paxos.dev/role: learner
         paxos.dev/version: "0.9.0"
+        paxos.dev/tls: enabled
     spec:
       automountServiceAccountToken: false
       containers:
@@ -1225,8 +1446,26 @@ spec:
           value: information
         - name: PAXOS_LOG_FORMAT
           value: text
+        - name: PAXOS_PUBLIC_PAGES
+          value: "true"
+        - name: PAXOS_METRICS_PORT
+          value: "9090"
         - name: PAXOS_CLUSTER_NAME
           value: paxos
+        - name: PAXOS_PEER_CERT_FILE
+          value: "/etc/paxos/tls/learner$(POD_NUMBER).crt"
+        - name: PAXOS_PEER_KEY_FILE
+          value: "/etc/paxos/tls/learner$(POD_NUMBER).key"
+        - name: PAXOS_PEER_TRUSTED_CA_FILE
+          value: "/etc/paxos/tls/nodes-ca.crt"
+        - name: PAXOS_CERT_FILE
+          value: "/etc/paxos/tls/server.crt"
+        - name: PAXOS_KEY_FILE
+          value: "/etc/paxos/tls/server.key"
+        - name: PAXOS_TRUSTED_CA_FILE
+          value: "/etc/paxos/tls/clients-ca.crt"
+        - name: PAXOS_WEB_PASSWORD_FILE
+          value: "/etc/paxos/tls/password"
         image: "paxos-node:0.9.0"
         imagePullPolicy: IfNotPresent
         livenessProbe:
@@ -1234,7 +1473,7 @@ spec:
           httpGet:
             path: "/healthz"
             port: web
-            scheme: HTTP
+            scheme: HTTPS
           periodSeconds: 10
           timeoutSeconds: 3
         name: node
@@ -1245,12 +1484,15 @@ spec:
         - containerPort: 7000
           name: peer
           protocol: TCP
+        - containerPort: 9090
+          name: metrics
+          protocol: TCP
         readinessProbe:
           failureThreshold: 1
           httpGet:
             path: "/readyz"
             port: web
-            scheme: HTTP
+            scheme: HTTPS
           periodSeconds: 2
           timeoutSeconds: 3
         resizePolicy:
@@ -1273,7 +1515,7 @@ spec:
           httpGet:
             path: "/healthz"
             port: web
-            scheme: HTTP
+            scheme: HTTPS
           periodSeconds: 2
           timeoutSeconds: 3
         volumeMounts:
@@ -1281,6 +1523,9 @@ spec:
           name: tmp
         - mountPath: "/data"
           name: data
+        - mountPath: "/etc/paxos/tls"
+          name: paxos-tls
+          readOnly: true
       enableServiceLinks: false
       securityContext:
         fsGroup: 10001
@@ -1304,6 +1549,16 @@ spec:
       - emptyDir:
           sizeLimit: "64Mi"
         name: tmp
+      - name: paxos-tls
+        projected:
+          defaultMode: 288
+          sources:
+          - secret:
+              name: paxos-trust
+          - secret:
+              name: paxos-web
+          - secret:
+              name: paxos-learner-tls
   updateStrategy:
     type: OnDelete
   volumeClaimTemplates:
@@ -1320,7 +1575,7 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   annotations:
-    paxos.dev/applied-hash: d79162dad01f4fca
+    paxos.dev/applied-hash: "07dc852ad410aff2"
   labels:
     app.kubernetes.io/name: paxos-node
     app.kubernetes.io/instance: paxos
@@ -1352,7 +1607,8 @@ spec:
     metadata:
       annotations:
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: tmp
-        paxos.dev/template-hash: "5569d2005dad459c"
+        paxos.dev/initial-root: paxos-root
+        paxos.dev/template-hash: "5c37350b042ca578"
       labels:
         app.kubernetes.io/name: paxos-node
         app.kubernetes.io/instance: paxos
@@ -1361,6 +1617,7 @@ spec:
         paxos.dev/cluster: paxos
         paxos.dev/role: client
         paxos.dev/version: "0.9.0"
+        paxos.dev/tls: enabled
     spec:
       automountServiceAccountToken: false
       containers:
@@ -1421,8 +1678,32 @@ spec:
           value: information
         - name: PAXOS_LOG_FORMAT
           value: text
+        - name: PAXOS_PUBLIC_PAGES
+          value: "true"
+        - name: PAXOS_METRICS_PORT
+          value: "9090"
         - name: PAXOS_CLUSTER_NAME
           value: paxos
+        - name: PAXOS_PEER_CERT_FILE
+          value: "/etc/paxos/tls/client$(POD_NUMBER).crt"
+        - name: PAXOS_PEER_KEY_FILE
+          value: "/etc/paxos/tls/client$(POD_NUMBER).key"
+        - name: PAXOS_PEER_TRUSTED_CA_FILE
+          value: "/etc/paxos/tls/nodes-ca.crt"
+        - name: PAXOS_CERT_FILE
+          value: "/etc/paxos/tls/server.crt"
+        - name: PAXOS_KEY_FILE
+          value: "/etc/paxos/tls/server.key"
+        - name: PAXOS_TRUSTED_CA_FILE
+          value: "/etc/paxos/tls/clients-ca.crt"
+        - name: PAXOS_WEB_PASSWORD_FILE
+          value: "/etc/paxos/tls/password"
+        - name: PAXOS_CLIENT_CERT_AUTH
+          value: "true"
+        - name: PAXOS_CLIENT_CERT_OPTIONAL
+          value: "true"
+        - name: PAXOS_INITIAL_ROOT_PASSWORD_FILE
+          value: "/etc/paxos/root/password"
         image: "paxos-node:0.9.0"
         imagePullPolicy: IfNotPresent
         lifecycle:
@@ -1434,7 +1715,7 @@ spec:
           httpGet:
             path: "/healthz"
             port: web
-            scheme: HTTP
+            scheme: HTTPS
           periodSeconds: 10
           timeoutSeconds: 3
         name: node
@@ -1445,6 +1726,9 @@ spec:
         - containerPort: 7000
           name: peer
           protocol: TCP
+        - containerPort: 9090
+          name: metrics
+          protocol: TCP
         - containerPort: 6001
           name: client
           protocol: TCP
@@ -1453,7 +1737,7 @@ spec:
           httpGet:
             path: "/readyz"
             port: web
-            scheme: HTTP
+            scheme: HTTPS
           periodSeconds: 2
           timeoutSeconds: 3
         resizePolicy:
@@ -1476,12 +1760,18 @@ spec:
           httpGet:
             path: "/healthz"
             port: web
-            scheme: HTTP
+            scheme: HTTPS
           periodSeconds: 2
           timeoutSeconds: 3
         volumeMounts:
         - mountPath: "/tmp"
           name: tmp
+        - mountPath: "/etc/paxos/tls"
+          name: paxos-tls
+          readOnly: true
+        - mountPath: "/etc/paxos/root"
+          name: paxos-root
+          readOnly: true
       enableServiceLinks: false
       securityContext:
         fsGroup: 10001
@@ -1505,5 +1795,24 @@ spec:
       - emptyDir:
           sizeLimit: "64Mi"
         name: tmp
+      - name: paxos-tls
+        projected:
+          defaultMode: 288
+          sources:
+          - secret:
+              name: paxos-trust
+          - secret:
+              name: paxos-web
+          - secret:
+              name: paxos-client-tls
+      - name: paxos-root
+        projected:
+          defaultMode: 288
+          sources:
+          - secret:
+              items:
+              - key: password
+                path: password
+              name: paxos-root
   updateStrategy:
     type: OnDelete

@@ -48,7 +48,8 @@ metadata:
     argocd.argoproj.io/sync-options: "Prune=false,Delete=false"
     paxos.dev/acceptors: "4"
     paxos.dev/defaults: "0.9"
-    paxos.dev/applied-hash: "5c745e0fc1734756"
+    paxos.dev/security: "{\"tls\":{\"source\":\"Operator\"},\"auth\":{\"enabled\":true},\"defaultUser\":true}"
+    paxos.dev/applied-hash: "2eafca9ae35f73be"
   labels:
     paxos.dev/cluster: everything
     paxos.dev/role: acceptor
@@ -78,7 +79,8 @@ metadata:
     argocd.argoproj.io/sync-options: "Prune=false,Delete=false"
     paxos.dev/acceptors: "4"
     paxos.dev/defaults: "0.9"
-    paxos.dev/applied-hash: "9fb7fc8480dee0c9"
+    paxos.dev/security: "{\"tls\":{\"source\":\"Operator\"},\"auth\":{\"enabled\":true},\"defaultUser\":true}"
+    paxos.dev/applied-hash: ef2662b583309f94
   labels:
     paxos.dev/cluster: everything
     paxos.dev/role: acceptor
@@ -108,7 +110,8 @@ metadata:
     argocd.argoproj.io/sync-options: "Prune=false,Delete=false"
     paxos.dev/acceptors: "4"
     paxos.dev/defaults: "0.9"
-    paxos.dev/applied-hash: "63ef86150342a311"
+    paxos.dev/security: "{\"tls\":{\"source\":\"Operator\"},\"auth\":{\"enabled\":true},\"defaultUser\":true}"
+    paxos.dev/applied-hash: bc5af1a207f89bfc
   labels:
     paxos.dev/cluster: everything
     paxos.dev/role: acceptor
@@ -138,7 +141,8 @@ metadata:
     argocd.argoproj.io/sync-options: "Prune=false,Delete=false"
     paxos.dev/acceptors: "4"
     paxos.dev/defaults: "0.9"
-    paxos.dev/applied-hash: a8e732cb720a8fdf
+    paxos.dev/security: "{\"tls\":{\"source\":\"Operator\"},\"auth\":{\"enabled\":true},\"defaultUser\":true}"
+    paxos.dev/applied-hash: "7bf72df0001bd9dd"
   labels:
     paxos.dev/cluster: everything
     paxos.dev/role: acceptor
@@ -167,7 +171,8 @@ metadata:
   annotations:
     argocd.argoproj.io/sync-options: "Prune=false,Delete=false"
     paxos.dev/defaults: "0.9"
-    paxos.dev/applied-hash: ddb97a3e96214880
+    paxos.dev/security: "{\"tls\":{\"source\":\"Operator\"},\"auth\":{\"enabled\":true},\"defaultUser\":true}"
+    paxos.dev/applied-hash: "9e81679fcbf3da2c"
   labels:
     paxos.dev/cluster: everything
     paxos.dev/role: learner
@@ -196,7 +201,8 @@ metadata:
   annotations:
     argocd.argoproj.io/sync-options: "Prune=false,Delete=false"
     paxos.dev/defaults: "0.9"
-    paxos.dev/applied-hash: "98456f0fcd3380f0"
+    paxos.dev/security: "{\"tls\":{\"source\":\"Operator\"},\"auth\":{\"enabled\":true},\"defaultUser\":true}"
+    paxos.dev/applied-hash: "3bd1e3020aae8274"
   labels:
     paxos.dev/cluster: everything
     paxos.dev/role: learner
@@ -225,7 +231,8 @@ metadata:
   annotations:
     argocd.argoproj.io/sync-options: "Prune=false,Delete=false"
     paxos.dev/defaults: "0.9"
-    paxos.dev/applied-hash: "8fc5800d664f7761"
+    paxos.dev/security: "{\"tls\":{\"source\":\"Operator\"},\"auth\":{\"enabled\":true},\"defaultUser\":true}"
+    paxos.dev/applied-hash: "5f606a2cf2b9fa44"
   labels:
     paxos.dev/cluster: everything
     paxos.dev/role: learner
@@ -332,6 +339,150 @@ spec:
     paxos.dev/role: client
   trafficDistribution: PreferClose
   type: LoadBalancer
+---
+apiVersion: v1
+kind: Service
+metadata:
+  annotations:
+    paxos.dev/applied-hash: dde45a6493a2a510
+  labels:
+    app.kubernetes.io/name: paxos-node
+    app.kubernetes.io/instance: everything
+    app.kubernetes.io/managed-by: paxos-operator
+    paxos.dev/cluster: everything
+  name: everything-client-1
+  namespace: prod
+  ownerReferences:
+  - apiVersion: paxos.dev/v1alpha1
+    blockOwnerDeletion: true
+    controller: true
+    kind: PaxosCluster
+    name: everything
+    uid: "11111111-2222-3333-4444-555555555555"
+spec:
+  ipFamilies:
+  - IPv6
+  - IPv4
+  ipFamilyPolicy: PreferDualStack
+  ports:
+  - appProtocol: tcp
+    name: client
+    port: 6001
+    protocol: TCP
+    targetPort: client
+  selector:
+    paxos.dev/cluster: everything
+    paxos.dev/role: client
+    statefulset.kubernetes.io/pod-name: everything-client-1
+  type: ClusterIP
+---
+apiVersion: v1
+kind: Service
+metadata:
+  annotations:
+    paxos.dev/applied-hash: "5dd1115de05a28ed"
+  labels:
+    app.kubernetes.io/name: paxos-node
+    app.kubernetes.io/instance: everything
+    app.kubernetes.io/managed-by: paxos-operator
+    paxos.dev/cluster: everything
+  name: everything-client-2
+  namespace: prod
+  ownerReferences:
+  - apiVersion: paxos.dev/v1alpha1
+    blockOwnerDeletion: true
+    controller: true
+    kind: PaxosCluster
+    name: everything
+    uid: "11111111-2222-3333-4444-555555555555"
+spec:
+  ipFamilies:
+  - IPv6
+  - IPv4
+  ipFamilyPolicy: PreferDualStack
+  ports:
+  - appProtocol: tcp
+    name: client
+    port: 6001
+    protocol: TCP
+    targetPort: client
+  selector:
+    paxos.dev/cluster: everything
+    paxos.dev/role: client
+    statefulset.kubernetes.io/pod-name: everything-client-2
+  type: ClusterIP
+---
+apiVersion: v1
+kind: Service
+metadata:
+  annotations:
+    paxos.dev/applied-hash: "2dc2588b57f87bf2"
+  labels:
+    app.kubernetes.io/name: paxos-node
+    app.kubernetes.io/instance: everything
+    app.kubernetes.io/managed-by: paxos-operator
+    paxos.dev/cluster: everything
+  name: everything-client-3
+  namespace: prod
+  ownerReferences:
+  - apiVersion: paxos.dev/v1alpha1
+    blockOwnerDeletion: true
+    controller: true
+    kind: PaxosCluster
+    name: everything
+    uid: "11111111-2222-3333-4444-555555555555"
+spec:
+  ipFamilies:
+  - IPv6
+  - IPv4
+  ipFamilyPolicy: PreferDualStack
+  ports:
+  - appProtocol: tcp
+    name: client
+    port: 6001
+    protocol: TCP
+    targetPort: client
+  selector:
+    paxos.dev/cluster: everything
+    paxos.dev/role: client
+    statefulset.kubernetes.io/pod-name: everything-client-3
+  type: ClusterIP
+---
+apiVersion: v1
+kind: Service
+metadata:
+  annotations:
+    paxos.dev/applied-hash: "9fc9e866f375fb6e"
+  labels:
+    app.kubernetes.io/name: paxos-node
+    app.kubernetes.io/instance: everything
+    app.kubernetes.io/managed-by: paxos-operator
+    paxos.dev/cluster: everything
+  name: everything-client-4
+  namespace: prod
+  ownerReferences:
+  - apiVersion: paxos.dev/v1alpha1
+    blockOwnerDeletion: true
+    controller: true
+    kind: PaxosCluster
+    name: everything
+    uid: "11111111-2222-3333-4444-555555555555"
+spec:
+  ipFamilies:
+  - IPv6
+  - IPv4
+  ipFamilyPolicy: PreferDualStack
+  ports:
+  - appProtocol: tcp
+    name: client
+    port: 6001
+    protocol: TCP
+    targetPort: client
+  selector:
+    paxos.dev/cluster: everything
+    paxos.dev/role: client
+    statefulset.kubernetes.io/pod-name: everything-client-4
+  type: ClusterIP
 ---
 apiVersion: policy/v1
 kind: PodDisruptionBudget
@@ -451,7 +602,7 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   annotations:
-    paxos.dev/applied-hash: b033cc0d388e7a42
+    paxos.dev/applied-hash: "4ec6fd08d7ab2bc9"
   labels:
     app.kubernetes.io/name: paxos-node
     app.kubernetes.io/instance: everything
@@ -485,7 +636,7 @@ spec:
         example.com/duty: votes
         example.com/note: "costs $5"
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: tmp
-        paxos.dev/template-hash: d2ea2a3ba69c5152
+        paxos.dev/template-hash: "378f10df0a1e22df"
       labels:
         app.kubernetes.io/name: paxos-node
         app.kubernetes.io/instance: everything
@@ -498,6 +649,7 @@ spec:
         example.com/role: voter
         example.com/tier: store
         team: storage
+        paxos.dev/tls: enabled
     spec:
       affinity:
         nodeAffinity:
@@ -583,8 +735,24 @@ spec:
           value: json
         - name: PAXOS_PAGE_SHOW_KEYS
           value: "true"
+        - name: PAXOS_METRICS_PORT
+          value: "9090"
         - name: PAXOS_CLUSTER_NAME
           value: everything
+        - name: PAXOS_PEER_CERT_FILE
+          value: "/etc/paxos/tls/acceptor1.crt"
+        - name: PAXOS_PEER_KEY_FILE
+          value: "/etc/paxos/tls/acceptor1.key"
+        - name: PAXOS_PEER_TRUSTED_CA_FILE
+          value: "/etc/paxos/tls/nodes-ca.crt"
+        - name: PAXOS_CERT_FILE
+          value: "/etc/paxos/tls/server.crt"
+        - name: PAXOS_KEY_FILE
+          value: "/etc/paxos/tls/server.key"
+        - name: PAXOS_TRUSTED_CA_FILE
+          value: "/etc/paxos/tls/clients-ca.crt"
+        - name: PAXOS_WEB_PASSWORD_FILE
+          value: "/etc/paxos/tls/password"
         - name: TZ
           value: UTC
         - name: ROLE
@@ -596,7 +764,7 @@ spec:
           httpGet:
             path: "/healthz"
             port: web
-            scheme: HTTP
+            scheme: HTTPS
           periodSeconds: 10
           timeoutSeconds: 3
         name: node
@@ -607,12 +775,15 @@ spec:
         - containerPort: 7000
           name: peer
           protocol: TCP
+        - containerPort: 9090
+          name: metrics
+          protocol: TCP
         readinessProbe:
           failureThreshold: 1
           httpGet:
             path: "/readyz"
             port: web
-            scheme: HTTP
+            scheme: HTTPS
           periodSeconds: 2
           timeoutSeconds: 3
         resizePolicy:
@@ -636,7 +807,7 @@ spec:
           httpGet:
             path: "/healthz"
             port: web
-            scheme: HTTP
+            scheme: HTTPS
           periodSeconds: 2
           timeoutSeconds: 3
         volumeMounts:
@@ -649,6 +820,9 @@ spec:
           readOnly: true
         - mountPath: "/voters"
           name: voters
+          readOnly: true
+        - mountPath: "/etc/paxos/tls"
+          name: paxos-tls
           readOnly: true
       enableServiceLinks: false
       imagePullSecrets:
@@ -697,6 +871,16 @@ spec:
       - name: voters
         secret:
           secretName: voters
+      - name: paxos-tls
+        projected:
+          defaultMode: 288
+          sources:
+          - secret:
+              name: everything-trust
+          - secret:
+              name: everything-web
+          - secret:
+              name: everything-acceptor1-tls
   updateStrategy:
     type: OnDelete
 ---
@@ -704,7 +888,7 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   annotations:
-    paxos.dev/applied-hash: "1acd8604565ce6d5"
+    paxos.dev/applied-hash: a57b49a831775a66
   labels:
     app.kubernetes.io/name: paxos-node
     app.kubernetes.io/instance: everything
@@ -738,7 +922,7 @@ spec:
         example.com/duty: votes
         example.com/note: "costs $5"
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: tmp
-        paxos.dev/template-hash: "92897a844508c94c"
+        paxos.dev/template-hash: c4425c7ddd9b3349
       labels:
         app.kubernetes.io/name: paxos-node
         app.kubernetes.io/instance: everything
@@ -751,6 +935,7 @@ spec:
         example.com/role: voter
         example.com/tier: store
         team: storage
+        paxos.dev/tls: enabled
     spec:
       affinity:
         nodeAffinity:
@@ -836,8 +1021,24 @@ spec:
           value: json
         - name: PAXOS_PAGE_SHOW_KEYS
           value: "true"
+        - name: PAXOS_METRICS_PORT
+          value: "9090"
         - name: PAXOS_CLUSTER_NAME
           value: everything
+        - name: PAXOS_PEER_CERT_FILE
+          value: "/etc/paxos/tls/acceptor2.crt"
+        - name: PAXOS_PEER_KEY_FILE
+          value: "/etc/paxos/tls/acceptor2.key"
+        - name: PAXOS_PEER_TRUSTED_CA_FILE
+          value: "/etc/paxos/tls/nodes-ca.crt"
+        - name: PAXOS_CERT_FILE
+          value: "/etc/paxos/tls/server.crt"
+        - name: PAXOS_KEY_FILE
+          value: "/etc/paxos/tls/server.key"
+        - name: PAXOS_TRUSTED_CA_FILE
+          value: "/etc/paxos/tls/clients-ca.crt"
+        - name: PAXOS_WEB_PASSWORD_FILE
+          value: "/etc/paxos/tls/password"
         - name: TZ
           value: UTC
         - name: ROLE
@@ -849,7 +1050,7 @@ spec:
           httpGet:
             path: "/healthz"
             port: web
-            scheme: HTTP
+            scheme: HTTPS
           periodSeconds: 10
           timeoutSeconds: 3
         name: node
@@ -860,12 +1061,15 @@ spec:
         - containerPort: 7000
           name: peer
           protocol: TCP
+        - containerPort: 9090
+          name: metrics
+          protocol: TCP
         readinessProbe:
           failureThreshold: 1
           httpGet:
             path: "/readyz"
             port: web
-            scheme: HTTP
+            scheme: HTTPS
           periodSeconds: 2
           timeoutSeconds: 3
         resizePolicy:
@@ -889,7 +1093,7 @@ spec:
           httpGet:
             path: "/healthz"
             port: web
-            scheme: HTTP
+            scheme: HTTPS
           periodSeconds: 2
           timeoutSeconds: 3
         volumeMounts:
@@ -902,6 +1106,9 @@ spec:
           readOnly: true
         - mountPath: "/voters"
           name: voters
+          readOnly: true
+        - mountPath: "/etc/paxos/tls"
+          name: paxos-tls
           readOnly: true
       enableServiceLinks: false
       imagePullSecrets:
@@ -950,6 +1157,16 @@ spec:
       - name: voters
         secret:
           secretName: voters
+      - name: paxos-tls
+        projected:
+          defaultMode: 288
+          sources:
+          - secret:
+              name: everything-trust
+          - secret:
+              name: everything-web
+          - secret:
+              name: everything-acceptor2-tls
   updateStrategy:
     type: OnDelete
 ---
@@ -957,7 +1174,7 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   annotations:
-    paxos.dev/applied-hash: "250b2fc132999cdc"
+    paxos.dev/applied-hash: "97292319799b4db6"
   labels:
     app.kubernetes.io/name: paxos-node
     app.kubernetes.io/instance: everything
@@ -991,7 +1208,7 @@ spec:
         example.com/duty: votes
         example.com/note: "costs $5"
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: tmp
-        paxos.dev/template-hash: "27e0cfba4db409e3"
+        paxos.dev/template-hash: "2bd359313baefe67"
       labels:
         app.kubernetes.io/name: paxos-node
         app.kubernetes.io/instance: everything
@@ -1004,6 +1221,7 @@ spec:
         example.com/role: voter
         example.com/tier: store
         team: storage
+        paxos.dev/tls: enabled
     spec:
       affinity:
         nodeAffinity:
@@ -1089,8 +1307,24 @@ spec:
           value: json
         - name: PAXOS_PAGE_SHOW_KEYS
           value: "true"
+        - name: PAXOS_METRICS_PORT
+          value: "9090"
         - name: PAXOS_CLUSTER_NAME
           value: everything
+        - name: PAXOS_PEER_CERT_FILE
+          value: "/etc/paxos/tls/acceptor3.crt"
+        - name: PAXOS_PEER_KEY_FILE
+          value: "/etc/paxos/tls/acceptor3.key"
+        - name: PAXOS_PEER_TRUSTED_CA_FILE
+          value: "/etc/paxos/tls/nodes-ca.crt"
+        - name: PAXOS_CERT_FILE
+          value: "/etc/paxos/tls/server.crt"
+        - name: PAXOS_KEY_FILE
+          value: "/etc/paxos/tls/server.key"
+        - name: PAXOS_TRUSTED_CA_FILE
+          value: "/etc/paxos/tls/clients-ca.crt"
+        - name: PAXOS_WEB_PASSWORD_FILE
+          value: "/etc/paxos/tls/password"
         - name: TZ
           value: UTC
         - name: ROLE
@@ -1102,7 +1336,7 @@ spec:
           httpGet:
             path: "/healthz"
             port: web
-            scheme: HTTP
+            scheme: HTTPS
           periodSeconds: 10
           timeoutSeconds: 3
         name: node
@@ -1113,12 +1347,15 @@ spec:
         - containerPort: 7000
           name: peer
           protocol: TCP
+        - containerPort: 9090
+          name: metrics
+          protocol: TCP
         readinessProbe:
           failureThreshold: 1
           httpGet:
             path: "/readyz"
             port: web
-            scheme: HTTP
+            scheme: HTTPS
           periodSeconds: 2
           timeoutSeconds: 3
         resizePolicy:
@@ -1142,7 +1379,7 @@ spec:
           httpGet:
             path: "/healthz"
             port: web
-            scheme: HTTP
+            scheme: HTTPS
           periodSeconds: 2
           timeoutSeconds: 3
         volumeMounts:
@@ -1155,6 +1392,9 @@ spec:
           readOnly: true
         - mountPath: "/voters"
           name: voters
+          readOnly: true
+        - mountPath: "/etc/paxos/tls"
+          name: paxos-tls
           readOnly: true
       enableServiceLinks: false
       imagePullSecrets:
@@ -1203,6 +1443,16 @@ spec:
       - name: voters
         secret:
           secretName: voters
+      - name: paxos-tls
+        projected:
+          defaultMode: 288
+          sources:
+          - secret:
+              name: everything-trust
+          - secret:
+              name: everything-web
+          - secret:
+              name: everything-acceptor3-tls
   updateStrategy:
     type: OnDelete
 ---
@@ -1210,7 +1460,7 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   annotations:
-    paxos.dev/applied-hash: "78040dbfbd09c5e4"
+    paxos.dev/applied-hash: "00c7b727298cc430"
   labels:
     app.kubernetes.io/name: paxos-node
     app.kubernetes.io/instance: everything
@@ -1244,7 +1494,7 @@ spec:
         example.com/duty: votes
         example.com/note: "costs $5"
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: tmp
-        paxos.dev/template-hash: "01d07ba221feba7d"
+        paxos.dev/template-hash: "0fd83aa75faea029"
       labels:
         app.kubernetes.io/name: paxos-node
         app.kubernetes.io/instance: everything
@@ -1257,6 +1507,7 @@ spec:
         example.com/role: voter
         example.com/tier: store
         team: storage
+        paxos.dev/tls: enabled
     spec:
       affinity:
         nodeAffinity:
@@ -1342,8 +1593,24 @@ spec:
           value: json
         - name: PAXOS_PAGE_SHOW_KEYS
           value: "true"
+        - name: PAXOS_METRICS_PORT
+          value: "9090"
         - name: PAXOS_CLUSTER_NAME
           value: everything
+        - name: PAXOS_PEER_CERT_FILE
+          value: "/etc/paxos/tls/acceptor4.crt"
+        - name: PAXOS_PEER_KEY_FILE
+          value: "/etc/paxos/tls/acceptor4.key"
+        - name: PAXOS_PEER_TRUSTED_CA_FILE
+          value: "/etc/paxos/tls/nodes-ca.crt"
+        - name: PAXOS_CERT_FILE
+          value: "/etc/paxos/tls/server.crt"
+        - name: PAXOS_KEY_FILE
+          value: "/etc/paxos/tls/server.key"
+        - name: PAXOS_TRUSTED_CA_FILE
+          value: "/etc/paxos/tls/clients-ca.crt"
+        - name: PAXOS_WEB_PASSWORD_FILE
+          value: "/etc/paxos/tls/password"
         - name: TZ
           value: UTC
         - name: ROLE
@@ -1355,7 +1622,7 @@ spec:
           httpGet:
             path: "/healthz"
             port: web
-            scheme: HTTP
+            scheme: HTTPS
           periodSeconds: 10
           timeoutSeconds: 3
         name: node
@@ -1366,12 +1633,15 @@ spec:
         - containerPort: 7000
           name: peer
           protocol: TCP
+        - containerPort: 9090
+          name: metrics
+          protocol: TCP
         readinessProbe:
           failureThreshold: 1
           httpGet:
             path: "/readyz"
             port: web
-            scheme: HTTP
+            scheme: HTTPS
           periodSeconds: 2
           timeoutSeconds: 3
         resizePolicy:
@@ -1395,7 +1665,7 @@ spec:
           httpGet:
             path: "/healthz"
             port: web
-            scheme: HTTP
+            scheme: HTTPS
           periodSeconds: 2
           timeoutSeconds: 3
         volumeMounts:
@@ -1408,6 +1678,9 @@ spec:
           readOnly: true
         - mountPath: "/voters"
           name: voters
+          readOnly: true
+        - mountPath: "/etc/paxos/tls"
+          name: paxos-tls
           readOnly: true
       enableServiceLinks: false
       imagePullSecrets:
@@ -1456,6 +1729,16 @@ spec:
       - name: voters
         secret:
           secretName: voters
+      - name: paxos-tls
+        projected:
+          defaultMode: 288
+          sources:
+          - secret:
+              name: everything-trust
+          - secret:
+              name: everything-web
+          - secret:
+              name: everything-acceptor4-tls
   updateStrategy:
     type: OnDelete
 ---
@@ -1463,7 +1746,7 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   annotations:
-    paxos.dev/applied-hash: "86d03e7abee1363c"
+    paxos.dev/applied-hash: dbbc41f041bdeb1f
   labels:
     app.kubernetes.io/name: paxos-node
     app.kubernetes.io/instance: everything
@@ -1497,7 +1780,7 @@ spec:
         example.com/duty: orders
         example.com/note: "costs $5"
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: "tmp,scratch"
-        paxos.dev/template-hash: "2a549291ff312667"
+        paxos.dev/template-hash: ea678609e0063cac
       labels:
         app.kubernetes.io/name: paxos-node
         app.kubernetes.io/instance: everything
@@ -1509,6 +1792,7 @@ spec:
         example.com/role: orderer
         example.com/tier: store
         team: storage
+        paxos.dev/tls: enabled
     spec:
       affinity:
         nodeAffinity:
@@ -1592,8 +1876,24 @@ spec:
           value: json
         - name: PAXOS_PAGE_SHOW_KEYS
           value: "true"
+        - name: PAXOS_METRICS_PORT
+          value: "9090"
         - name: PAXOS_CLUSTER_NAME
           value: everything
+        - name: PAXOS_PEER_CERT_FILE
+          value: "/etc/paxos/tls/proposer$(POD_NUMBER).crt"
+        - name: PAXOS_PEER_KEY_FILE
+          value: "/etc/paxos/tls/proposer$(POD_NUMBER).key"
+        - name: PAXOS_PEER_TRUSTED_CA_FILE
+          value: "/etc/paxos/tls/nodes-ca.crt"
+        - name: PAXOS_CERT_FILE
+          value: "/etc/paxos/tls/server.crt"
+        - name: PAXOS_KEY_FILE
+          value: "/etc/paxos/tls/server.key"
+        - name: PAXOS_TRUSTED_CA_FILE
+          value: "/etc/paxos/tls/clients-ca.crt"
+        - name: PAXOS_WEB_PASSWORD_FILE
+          value: "/etc/paxos/tls/password"
         - name: TZ
           value: UTC
         - name: ROLE
@@ -1605,7 +1905,7 @@ spec:
           httpGet:
             path: "/healthz"
             port: web
-            scheme: HTTP
+            scheme: HTTPS
           periodSeconds: 10
           timeoutSeconds: 3
         name: node
@@ -1616,12 +1916,15 @@ spec:
         - containerPort: 7000
           name: peer
           protocol: TCP
+        - containerPort: 9090
+          name: metrics
+          protocol: TCP
         readinessProbe:
           failureThreshold: 1
           httpGet:
             path: "/readyz"
             port: web
-            scheme: HTTP
+            scheme: HTTPS
           periodSeconds: 2
           timeoutSeconds: 3
         resizePolicy:
@@ -1645,7 +1948,7 @@ spec:
           httpGet:
             path: "/healthz"
             port: web
-            scheme: HTTP
+            scheme: HTTPS
           periodSeconds: 2
           timeoutSeconds: 3
         volumeMounts:
@@ -1656,6 +1959,9 @@ spec:
           readOnly: true
         - mountPath: "/scratch"
           name: scratch
+        - mountPath: "/etc/paxos/tls"
+          name: paxos-tls
+          readOnly: true
       enableServiceLinks: false
       imagePullSecrets:
       - name: registry
@@ -1707,6 +2013,16 @@ spec:
       - emptyDir:
           sizeLimit: "1Mi"
         name: scratch
+      - name: paxos-tls
+        projected:
+          defaultMode: 288
+          sources:
+          - secret:
+              name: everything-trust
+          - secret:
+              name: everything-web
+          - secret:
+              name: everything-proposer-tls
   updateStrategy:
     type: OnDelete
 ---
@@ -1714,7 +2030,7 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   annotations:
-    paxos.dev/applied-hash: "4a32c222328f6848"
+    paxos.dev/applied-hash: d7fab187732c51c8
   labels:
     app.kubernetes.io/name: paxos-node
     app.kubernetes.io/instance: everything
@@ -1749,7 +2065,7 @@ spec:
         example.com/note: "costs $5"
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: tmp
         paxos.dev/account-hash: "59c624a5f248bd1d"
-        paxos.dev/template-hash: "52268bc5b6d5ca14"
+        paxos.dev/template-hash: cb0fae8c457505fb
       labels:
         app.kubernetes.io/name: paxos-node
         app.kubernetes.io/instance: everything
@@ -1761,6 +2077,7 @@ spec:
         example.com/role: reader
         example.com/tier: store
         team: storage
+        paxos.dev/tls: enabled
     spec:
       affinity:
         nodeAffinity:
@@ -1848,8 +2165,24 @@ spec:
           value: json
         - name: PAXOS_PAGE_SHOW_KEYS
           value: "true"
+        - name: PAXOS_METRICS_PORT
+          value: "9090"
         - name: PAXOS_CLUSTER_NAME
           value: everything
+        - name: PAXOS_PEER_CERT_FILE
+          value: "/etc/paxos/tls/learner$(POD_NUMBER).crt"
+        - name: PAXOS_PEER_KEY_FILE
+          value: "/etc/paxos/tls/learner$(POD_NUMBER).key"
+        - name: PAXOS_PEER_TRUSTED_CA_FILE
+          value: "/etc/paxos/tls/nodes-ca.crt"
+        - name: PAXOS_CERT_FILE
+          value: "/etc/paxos/tls/server.crt"
+        - name: PAXOS_KEY_FILE
+          value: "/etc/paxos/tls/server.key"
+        - name: PAXOS_TRUSTED_CA_FILE
+          value: "/etc/paxos/tls/clients-ca.crt"
+        - name: PAXOS_WEB_PASSWORD_FILE
+          value: "/etc/paxos/tls/password"
         - name: PAXOS_ARCHIVE
           value: "s3://backups/orders?endpoint=https://s3.example.com:9000&region=eu-west-1&addressing=virtual"
         - name: PAXOS_ARCHIVE_INTERVAL
@@ -1885,7 +2218,7 @@ spec:
           httpGet:
             path: "/healthz"
             port: web
-            scheme: HTTP
+            scheme: HTTPS
           periodSeconds: 10
           timeoutSeconds: 3
         name: node
@@ -1896,12 +2229,15 @@ spec:
         - containerPort: 7000
           name: peer
           protocol: TCP
+        - containerPort: 9090
+          name: metrics
+          protocol: TCP
         readinessProbe:
           failureThreshold: 1
           httpGet:
             path: "/readyz"
             port: web
-            scheme: HTTP
+            scheme: HTTPS
           periodSeconds: 2
           timeoutSeconds: 3
         resizePolicy:
@@ -1925,7 +2261,7 @@ spec:
           httpGet:
             path: "/healthz"
             port: web
-            scheme: HTTP
+            scheme: HTTPS
           periodSeconds: 2
           timeoutSeconds: 3
         volumeMounts:
@@ -1938,6 +2274,9 @@ spec:
           readOnly: true
         - mountPath: "/readers"
           name: readers
+        - mountPath: "/etc/paxos/tls"
+          name: paxos-tls
+          readOnly: true
         - mountPath: "/etc/paxos/archive-key-file"
           name: paxos-archive-key-file
         - mountPath: "/etc/paxos/archive-credentials"
@@ -2005,6 +2344,16 @@ spec:
             path: b
           name: readers
         name: readers
+      - name: paxos-tls
+        projected:
+          defaultMode: 288
+          sources:
+          - secret:
+              name: everything-trust
+          - secret:
+              name: everything-web
+          - secret:
+              name: everything-learner-tls
       - name: paxos-archive-key-file
         projected:
           defaultMode: 288
@@ -2070,7 +2419,7 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   annotations:
-    paxos.dev/applied-hash: "4cb6ea041bcbf8fc"
+    paxos.dev/applied-hash: "350e1a0ac012bfc4"
   labels:
     app.kubernetes.io/name: paxos-node
     app.kubernetes.io/instance: everything
@@ -2104,7 +2453,8 @@ spec:
         example.com/duty: opens
         example.com/note: "costs $5"
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: tmp
-        paxos.dev/template-hash: a2171d7f6bb172b9
+        paxos.dev/initial-root: everything-root
+        paxos.dev/template-hash: "8ce21f085958947b"
       labels:
         app.kubernetes.io/name: paxos-node
         app.kubernetes.io/instance: everything
@@ -2116,6 +2466,7 @@ spec:
         example.com/role: door
         example.com/tier: store
         team: storage
+        paxos.dev/tls: enabled
     spec:
       affinity:
         nodeAffinity:
@@ -2196,8 +2547,28 @@ spec:
           value: json
         - name: PAXOS_PAGE_SHOW_KEYS
           value: "true"
+        - name: PAXOS_METRICS_PORT
+          value: "9090"
         - name: PAXOS_CLUSTER_NAME
           value: everything
+        - name: PAXOS_PEER_CERT_FILE
+          value: "/etc/paxos/tls/client$(POD_NUMBER).crt"
+        - name: PAXOS_PEER_KEY_FILE
+          value: "/etc/paxos/tls/client$(POD_NUMBER).key"
+        - name: PAXOS_PEER_TRUSTED_CA_FILE
+          value: "/etc/paxos/tls/nodes-ca.crt"
+        - name: PAXOS_CERT_FILE
+          value: "/etc/paxos/tls/server.crt"
+        - name: PAXOS_KEY_FILE
+          value: "/etc/paxos/tls/server.key"
+        - name: PAXOS_TRUSTED_CA_FILE
+          value: "/etc/paxos/tls/clients-ca.crt"
+        - name: PAXOS_WEB_PASSWORD_FILE
+          value: "/etc/paxos/tls/password"
+        - name: PAXOS_CLIENT_CERT_AUTH
+          value: "true"
+        - name: PAXOS_CLIENT_CERT_OPTIONAL
+          value: "true"
         - name: PAXOS_REPLICA_OF
           value: "https://etcd1:2379,https://etcd2:2379"
         - name: PAXOS_REPLICA_USER
@@ -2210,6 +2581,8 @@ spec:
           value: "/etc/paxos/replica/etcd-client/tls.key"
         - name: PAXOS_REPLICA_PASSWORD_FILE
           value: "/etc/paxos/replica/etcd-user/phrase"
+        - name: PAXOS_INITIAL_ROOT_PASSWORD_FILE
+          value: "/etc/paxos/root/password"
         - name: TZ
           value: UTC
         - name: ROLE
@@ -2229,7 +2602,7 @@ spec:
           httpGet:
             path: "/healthz"
             port: web
-            scheme: HTTP
+            scheme: HTTPS
           periodSeconds: 10
           timeoutSeconds: 3
         name: node
@@ -2240,6 +2613,9 @@ spec:
         - containerPort: 7000
           name: peer
           protocol: TCP
+        - containerPort: 9090
+          name: metrics
+          protocol: TCP
         - containerPort: 6001
           name: client
           protocol: TCP
@@ -2248,7 +2624,7 @@ spec:
           httpGet:
             path: "/readyz"
             port: web
-            scheme: HTTP
+            scheme: HTTPS
           periodSeconds: 2
           timeoutSeconds: 3
         resizePolicy:
@@ -2272,7 +2648,7 @@ spec:
           httpGet:
             path: "/healthz"
             port: web
-            scheme: HTTP
+            scheme: HTTPS
           periodSeconds: 2
           timeoutSeconds: 3
         volumeMounts:
@@ -2283,6 +2659,9 @@ spec:
           readOnly: true
         - mountPath: "/doors"
           name: doors
+        - mountPath: "/etc/paxos/tls"
+          name: paxos-tls
+          readOnly: true
         - mountPath: "/etc/paxos/replica/etcd-ca"
           name: paxos-replica-1
           readOnly: true
@@ -2291,6 +2670,9 @@ spec:
           readOnly: true
         - mountPath: "/etc/paxos/replica/etcd-user"
           name: paxos-replica-3
+          readOnly: true
+        - mountPath: "/etc/paxos/root"
+          name: paxos-root
           readOnly: true
       enableServiceLinks: false
       imagePullSecrets:
@@ -2341,6 +2723,16 @@ spec:
       - name: doors
         persistentVolumeClaim:
           claimName: doors
+      - name: paxos-tls
+        projected:
+          defaultMode: 288
+          sources:
+          - secret:
+              name: everything-trust
+          - secret:
+              name: everything-web
+          - secret:
+              name: everything-client-tls
       - name: paxos-replica-1
         projected:
           defaultMode: 288
@@ -2373,5 +2765,14 @@ spec:
                 path: phrase
               name: etcd-user
               optional: true
+      - name: paxos-root
+        projected:
+          defaultMode: 288
+          sources:
+          - secret:
+              items:
+              - key: password
+                path: password
+              name: everything-root
   updateStrategy:
     type: OnDelete

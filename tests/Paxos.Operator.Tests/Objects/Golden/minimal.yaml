@@ -26,7 +26,8 @@ metadata:
     argocd.argoproj.io/sync-options: "Prune=false,Delete=false"
     paxos.dev/acceptors: "3"
     paxos.dev/defaults: "0.9"
-    paxos.dev/applied-hash: "3f7e4e14326844c4"
+    paxos.dev/security: "{\"tls\":{\"source\":\"Operator\"},\"auth\":{\"enabled\":true},\"defaultUser\":true}"
+    paxos.dev/applied-hash: "841153015978f2ef"
   labels:
     paxos.dev/cluster: minimal
     paxos.dev/role: acceptor
@@ -48,7 +49,8 @@ metadata:
     argocd.argoproj.io/sync-options: "Prune=false,Delete=false"
     paxos.dev/acceptors: "3"
     paxos.dev/defaults: "0.9"
-    paxos.dev/applied-hash: "4aa9beb5fb7d058e"
+    paxos.dev/security: "{\"tls\":{\"source\":\"Operator\"},\"auth\":{\"enabled\":true},\"defaultUser\":true}"
+    paxos.dev/applied-hash: bc72bb7c733b4bd4
   labels:
     paxos.dev/cluster: minimal
     paxos.dev/role: acceptor
@@ -70,7 +72,8 @@ metadata:
     argocd.argoproj.io/sync-options: "Prune=false,Delete=false"
     paxos.dev/acceptors: "3"
     paxos.dev/defaults: "0.9"
-    paxos.dev/applied-hash: "121206f244d9c0fd"
+    paxos.dev/security: "{\"tls\":{\"source\":\"Operator\"},\"auth\":{\"enabled\":true},\"defaultUser\":true}"
+    paxos.dev/applied-hash: "14336c7c97e4838f"
   labels:
     paxos.dev/cluster: minimal
     paxos.dev/role: acceptor
@@ -91,7 +94,8 @@ metadata:
   annotations:
     argocd.argoproj.io/sync-options: "Prune=false,Delete=false"
     paxos.dev/defaults: "0.9"
-    paxos.dev/applied-hash: "4b246ccba1b60ae6"
+    paxos.dev/security: "{\"tls\":{\"source\":\"Operator\"},\"auth\":{\"enabled\":true},\"defaultUser\":true}"
+    paxos.dev/applied-hash: feb4ad3faee9102a
   labels:
     paxos.dev/cluster: minimal
     paxos.dev/role: learner
@@ -112,7 +116,8 @@ metadata:
   annotations:
     argocd.argoproj.io/sync-options: "Prune=false,Delete=false"
     paxos.dev/defaults: "0.9"
-    paxos.dev/applied-hash: e952d111d5aa2698
+    paxos.dev/security: "{\"tls\":{\"source\":\"Operator\"},\"auth\":{\"enabled\":true},\"defaultUser\":true}"
+    paxos.dev/applied-hash: fb59103b39de1769
   labels:
     paxos.dev/cluster: minimal
     paxos.dev/role: learner
@@ -197,11 +202,75 @@ spec:
     paxos.dev/role: client
   type: ClusterIP
 ---
+apiVersion: v1
+kind: Service
+metadata:
+  annotations:
+    paxos.dev/applied-hash: "515eb246ff7754a9"
+  labels:
+    app.kubernetes.io/name: paxos-node
+    app.kubernetes.io/instance: minimal
+    app.kubernetes.io/managed-by: paxos-operator
+    paxos.dev/cluster: minimal
+  name: minimal-client-1
+  namespace: prod
+  ownerReferences:
+  - apiVersion: paxos.dev/v1alpha1
+    blockOwnerDeletion: true
+    controller: true
+    kind: PaxosCluster
+    name: minimal
+    uid: "11111111-2222-3333-4444-555555555555"
+spec:
+  ports:
+  - appProtocol: tcp
+    name: client
+    port: 6001
+    protocol: TCP
+    targetPort: client
+  selector:
+    paxos.dev/cluster: minimal
+    paxos.dev/role: client
+    statefulset.kubernetes.io/pod-name: minimal-client-1
+  type: ClusterIP
+---
+apiVersion: v1
+kind: Service
+metadata:
+  annotations:
+    paxos.dev/applied-hash: b1e8f07103e44e1d
+  labels:
+    app.kubernetes.io/name: paxos-node
+    app.kubernetes.io/instance: minimal
+    app.kubernetes.io/managed-by: paxos-operator
+    paxos.dev/cluster: minimal
+  name: minimal-client-2
+  namespace: prod
+  ownerReferences:
+  - apiVersion: paxos.dev/v1alpha1
+    blockOwnerDeletion: true
+    controller: true
+    kind: PaxosCluster
+    name: minimal
+    uid: "11111111-2222-3333-4444-555555555555"
+spec:
+  ports:
+  - appProtocol: tcp
+    name: client
+    port: 6001
+    protocol: TCP
+    targetPort: client
+  selector:
+    paxos.dev/cluster: minimal
+    paxos.dev/role: client
+    statefulset.kubernetes.io/pod-name: minimal-client-2
+  type: ClusterIP
+---
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:
   annotations:
-    paxos.dev/applied-hash: "30a974b8c66e4be9"
+    paxos.dev/applied-hash: "01e48e353c980595"
   labels:
     app.kubernetes.io/name: paxos-node
     app.kubernetes.io/instance: minimal
@@ -232,10 +301,11 @@ spec:
       protocol: TCP
   - from:
     - namespaceSelector:
-        matchLabels:
-          paxos.dev/scrape: "true"
+        matchExpressions:
+        - key: kubernetes.io/metadata.name
+          operator: Exists
     ports:
-    - port: 8000
+    - port: 9090
       protocol: TCP
   podSelector:
     matchLabels:
@@ -247,7 +317,7 @@ apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:
   annotations:
-    paxos.dev/applied-hash: "70819dfe7838ed3b"
+    paxos.dev/applied-hash: "79bcbbb98b5c5998"
   labels:
     app.kubernetes.io/name: paxos-node
     app.kubernetes.io/instance: minimal
@@ -264,7 +334,17 @@ metadata:
     uid: "11111111-2222-3333-4444-555555555555"
 spec:
   ingress:
-  - ports:
+  - from:
+    - podSelector:
+        matchLabels:
+          paxos.dev/cluster: minimal
+    - podSelector:
+        matchLabels:
+          app.kubernetes.io/name: paxos-operator
+    - namespaceSelector:
+        matchLabels:
+          kubernetes.io/metadata.name: prod
+    ports:
     - port: 6001
       protocol: TCP
   podSelector:
@@ -392,7 +472,7 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   annotations:
-    paxos.dev/applied-hash: "67a8a26eb3f980a1"
+    paxos.dev/applied-hash: "8f48d5b41e5303a2"
   labels:
     app.kubernetes.io/name: paxos-node
     app.kubernetes.io/instance: minimal
@@ -424,7 +504,7 @@ spec:
     metadata:
       annotations:
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: tmp
-        paxos.dev/template-hash: e612f74e1f220029
+        paxos.dev/template-hash: "85f3b1ddfc07f84e"
       labels:
         app.kubernetes.io/name: paxos-node
         app.kubernetes.io/instance: minimal
@@ -434,6 +514,7 @@ spec:
         paxos.dev/role: acceptor
         paxos.dev/node: acceptor1
         paxos.dev/version: "0.9.0"
+        paxos.dev/tls: enabled
     spec:
       affinity:
         podAntiAffinity:
@@ -494,8 +575,24 @@ spec:
           value: information
         - name: PAXOS_LOG_FORMAT
           value: text
+        - name: PAXOS_METRICS_PORT
+          value: "9090"
         - name: PAXOS_CLUSTER_NAME
           value: minimal
+        - name: PAXOS_PEER_CERT_FILE
+          value: "/etc/paxos/tls/acceptor1.crt"
+        - name: PAXOS_PEER_KEY_FILE
+          value: "/etc/paxos/tls/acceptor1.key"
+        - name: PAXOS_PEER_TRUSTED_CA_FILE
+          value: "/etc/paxos/tls/nodes-ca.crt"
+        - name: PAXOS_CERT_FILE
+          value: "/etc/paxos/tls/server.crt"
+        - name: PAXOS_KEY_FILE
+          value: "/etc/paxos/tls/server.key"
+        - name: PAXOS_TRUSTED_CA_FILE
+          value: "/etc/paxos/tls/clients-ca.crt"
+        - name: PAXOS_WEB_PASSWORD_FILE
+          value: "/etc/paxos/tls/password"
         image: "paxos-node:0.9.0"
         imagePullPolicy: IfNotPresent
         livenessProbe:
@@ -503,7 +600,7 @@ spec:
           httpGet:
             path: "/healthz"
             port: web
-            scheme: HTTP
+            scheme: HTTPS
           periodSeconds: 10
           timeoutSeconds: 3
         name: node
@@ -514,12 +611,15 @@ spec:
         - containerPort: 7000
           name: peer
           protocol: TCP
+        - containerPort: 9090
+          name: metrics
+          protocol: TCP
         readinessProbe:
           failureThreshold: 1
           httpGet:
             path: "/readyz"
             port: web
-            scheme: HTTP
+            scheme: HTTPS
           periodSeconds: 2
           timeoutSeconds: 3
         resizePolicy:
@@ -542,7 +642,7 @@ spec:
           httpGet:
             path: "/healthz"
             port: web
-            scheme: HTTP
+            scheme: HTTPS
           periodSeconds: 2
           timeoutSeconds: 3
         volumeMounts:
@@ -550,6 +650,9 @@ spec:
           name: tmp
         - mountPath: "/data"
           name: data
+        - mountPath: "/etc/paxos/tls"
+          name: paxos-tls
+          readOnly: true
       enableServiceLinks: false
       securityContext:
         fsGroup: 10001
@@ -568,6 +671,16 @@ spec:
       - name: data
         persistentVolumeClaim:
           claimName: minimal-acceptor1-g1
+      - name: paxos-tls
+        projected:
+          defaultMode: 288
+          sources:
+          - secret:
+              name: minimal-trust
+          - secret:
+              name: minimal-web
+          - secret:
+              name: minimal-acceptor1-tls
   updateStrategy:
     type: OnDelete
 ---
@@ -575,7 +688,7 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   annotations:
-    paxos.dev/applied-hash: ebb87b6d59155059
+    paxos.dev/applied-hash: "64cdb90173572720"
   labels:
     app.kubernetes.io/name: paxos-node
     app.kubernetes.io/instance: minimal
@@ -607,7 +720,7 @@ spec:
     metadata:
       annotations:
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: tmp
-        paxos.dev/template-hash: b435472d6d854953
+        paxos.dev/template-hash: "79967c073a95e0f9"
       labels:
         app.kubernetes.io/name: paxos-node
         app.kubernetes.io/instance: minimal
@@ -617,6 +730,7 @@ spec:
         paxos.dev/role: acceptor
         paxos.dev/node: acceptor2
         paxos.dev/version: "0.9.0"
+        paxos.dev/tls: enabled
     spec:
       affinity:
         podAntiAffinity:
@@ -677,8 +791,24 @@ spec:
           value: information
         - name: PAXOS_LOG_FORMAT
           value: text
+        - name: PAXOS_METRICS_PORT
+          value: "9090"
         - name: PAXOS_CLUSTER_NAME
           value: minimal
+        - name: PAXOS_PEER_CERT_FILE
+          value: "/etc/paxos/tls/acceptor2.crt"
+        - name: PAXOS_PEER_KEY_FILE
+          value: "/etc/paxos/tls/acceptor2.key"
+        - name: PAXOS_PEER_TRUSTED_CA_FILE
+          value: "/etc/paxos/tls/nodes-ca.crt"
+        - name: PAXOS_CERT_FILE
+          value: "/etc/paxos/tls/server.crt"
+        - name: PAXOS_KEY_FILE
+          value: "/etc/paxos/tls/server.key"
+        - name: PAXOS_TRUSTED_CA_FILE
+          value: "/etc/paxos/tls/clients-ca.crt"
+        - name: PAXOS_WEB_PASSWORD_FILE
+          value: "/etc/paxos/tls/password"
         image: "paxos-node:0.9.0"
         imagePullPolicy: IfNotPresent
         livenessProbe:
@@ -686,7 +816,7 @@ spec:
           httpGet:
             path: "/healthz"
             port: web
-            scheme: HTTP
+            scheme: HTTPS
           periodSeconds: 10
           timeoutSeconds: 3
         name: node
@@ -697,12 +827,15 @@ spec:
         - containerPort: 7000
           name: peer
           protocol: TCP
+        - containerPort: 9090
+          name: metrics
+          protocol: TCP
         readinessProbe:
           failureThreshold: 1
           httpGet:
             path: "/readyz"
             port: web
-            scheme: HTTP
+            scheme: HTTPS
           periodSeconds: 2
           timeoutSeconds: 3
         resizePolicy:
@@ -725,7 +858,7 @@ spec:
           httpGet:
             path: "/healthz"
             port: web
-            scheme: HTTP
+            scheme: HTTPS
           periodSeconds: 2
           timeoutSeconds: 3
         volumeMounts:
@@ -733,6 +866,9 @@ spec:
           name: tmp
         - mountPath: "/data"
           name: data
+        - mountPath: "/etc/paxos/tls"
+          name: paxos-tls
+          readOnly: true
       enableServiceLinks: false
       securityContext:
         fsGroup: 10001
@@ -751,6 +887,16 @@ spec:
       - name: data
         persistentVolumeClaim:
           claimName: minimal-acceptor2-g1
+      - name: paxos-tls
+        projected:
+          defaultMode: 288
+          sources:
+          - secret:
+              name: minimal-trust
+          - secret:
+              name: minimal-web
+          - secret:
+              name: minimal-acceptor2-tls
   updateStrategy:
     type: OnDelete
 ---
@@ -758,7 +904,7 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   annotations:
-    paxos.dev/applied-hash: "02c059664ea5d3dd"
+    paxos.dev/applied-hash: "79bf1864721e645c"
   labels:
     app.kubernetes.io/name: paxos-node
     app.kubernetes.io/instance: minimal
@@ -790,7 +936,7 @@ spec:
     metadata:
       annotations:
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: tmp
-        paxos.dev/template-hash: "67ae94a3805856ee"
+        paxos.dev/template-hash: "38d38a2a575fc814"
       labels:
         app.kubernetes.io/name: paxos-node
         app.kubernetes.io/instance: minimal
@@ -800,6 +946,7 @@ spec:
         paxos.dev/role: acceptor
         paxos.dev/node: acceptor3
         paxos.dev/version: "0.9.0"
+        paxos.dev/tls: enabled
     spec:
       affinity:
         podAntiAffinity:
@@ -860,8 +1007,24 @@ spec:
           value: information
         - name: PAXOS_LOG_FORMAT
           value: text
+        - name: PAXOS_METRICS_PORT
+          value: "9090"
         - name: PAXOS_CLUSTER_NAME
           value: minimal
+        - name: PAXOS_PEER_CERT_FILE
+          value: "/etc/paxos/tls/acceptor3.crt"
+        - name: PAXOS_PEER_KEY_FILE
+          value: "/etc/paxos/tls/acceptor3.key"
+        - name: PAXOS_PEER_TRUSTED_CA_FILE
+          value: "/etc/paxos/tls/nodes-ca.crt"
+        - name: PAXOS_CERT_FILE
+          value: "/etc/paxos/tls/server.crt"
+        - name: PAXOS_KEY_FILE
+          value: "/etc/paxos/tls/server.key"
+        - name: PAXOS_TRUSTED_CA_FILE
+          value: "/etc/paxos/tls/clients-ca.crt"
+        - name: PAXOS_WEB_PASSWORD_FILE
+          value: "/etc/paxos/tls/password"
         image: "paxos-node:0.9.0"
         imagePullPolicy: IfNotPresent
         livenessProbe:
@@ -869,7 +1032,7 @@ spec:
           httpGet:
             path: "/healthz"
             port: web
-            scheme: HTTP
+            scheme: HTTPS
           periodSeconds: 10
           timeoutSeconds: 3
         name: node
@@ -880,12 +1043,15 @@ spec:
         - containerPort: 7000
           name: peer
           protocol: TCP
+        - containerPort: 9090
+          name: metrics
+          protocol: TCP
         readinessProbe:
           failureThreshold: 1
           httpGet:
             path: "/readyz"
             port: web
-            scheme: HTTP
+            scheme: HTTPS
           periodSeconds: 2
           timeoutSeconds: 3
         resizePolicy:
@@ -908,7 +1074,7 @@ spec:
           httpGet:
             path: "/healthz"
             port: web
-            scheme: HTTP
+            scheme: HTTPS
           periodSeconds: 2
           timeoutSeconds: 3
         volumeMounts:
@@ -916,6 +1082,9 @@ spec:
           name: tmp
         - mountPath: "/data"
           name: data
+        - mountPath: "/etc/paxos/tls"
+          name: paxos-tls
+          readOnly: true
       enableServiceLinks: false
       securityContext:
         fsGroup: 10001
@@ -934,6 +1103,16 @@ spec:
       - name: data
         persistentVolumeClaim:
           claimName: minimal-acceptor3-g1
+      - name: paxos-tls
+        projected:
+          defaultMode: 288
+          sources:
+          - secret:
+              name: minimal-trust
+          - secret:
+              name: minimal-web
+          - secret:
+              name: minimal-acceptor3-tls
   updateStrategy:
     type: OnDelete
 ---
@@ -941,7 +1120,7 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   annotations:
-    paxos.dev/applied-hash: "31049077e1eeedde"
+    paxos.dev/applied-hash: "3e558528e94f671b"
   labels:
     app.kubernetes.io/name: paxos-node
     app.kubernetes.io/instance: minimal
@@ -973,7 +1152,7 @@ spec:
     metadata:
       annotations:
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: tmp
-        paxos.dev/template-hash: fbd6f12aa578d553
+        paxos.dev/template-hash: "2e8abcd0ec461424"
       labels:
         app.kubernetes.io/name: paxos-node
         app.kubernetes.io/instance: minimal
@@ -982,6 +1161,7 @@ spec:
         paxos.dev/cluster: minimal
         paxos.dev/role: proposer
         paxos.dev/version: "0.9.0"
+        paxos.dev/tls: enabled
     spec:
       automountServiceAccountToken: false
       containers:
@@ -1035,8 +1215,24 @@ spec:
           value: information
         - name: PAXOS_LOG_FORMAT
           value: text
+        - name: PAXOS_METRICS_PORT
+          value: "9090"
         - name: PAXOS_CLUSTER_NAME
           value: minimal
+        - name: PAXOS_PEER_CERT_FILE
+          value: "/etc/paxos/tls/proposer$(POD_NUMBER).crt"
+        - name: PAXOS_PEER_KEY_FILE
+          value: "/etc/paxos/tls/proposer$(POD_NUMBER).key"
+        - name: PAXOS_PEER_TRUSTED_CA_FILE
+          value: "/etc/paxos/tls/nodes-ca.crt"
+        - name: PAXOS_CERT_FILE
+          value: "/etc/paxos/tls/server.crt"
+        - name: PAXOS_KEY_FILE
+          value: "/etc/paxos/tls/server.key"
+        - name: PAXOS_TRUSTED_CA_FILE
+          value: "/etc/paxos/tls/clients-ca.crt"
+        - name: PAXOS_WEB_PASSWORD_FILE
+          value: "/etc/paxos/tls/password"
         image: "paxos-node:0.9.0"
         imagePullPolicy: IfNotPresent
         livenessProbe:
@@ -1044,7 +1240,7 @@ spec:
           httpGet:
             path: "/healthz"
             port: web
-            scheme: HTTP
+            scheme: HTTPS
           periodSeconds: 10
           timeoutSeconds: 3
         name: node
@@ -1055,12 +1251,15 @@ spec:
         - containerPort: 7000
           name: peer
           protocol: TCP
+        - containerPort: 9090
+          name: metrics
+          protocol: TCP
         readinessProbe:
           failureThreshold: 1
           httpGet:
             path: "/readyz"
             port: web
-            scheme: HTTP
+            scheme: HTTPS
           periodSeconds: 2
           timeoutSeconds: 3
         resizePolicy:
@@ -1083,12 +1282,15 @@ spec:
           httpGet:
             path: "/healthz"
             port: web
-            scheme: HTTP
+            scheme: HTTPS
           periodSeconds: 2
           timeoutSeconds: 3
         volumeMounts:
         - mountPath: "/tmp"
           name: tmp
+        - mountPath: "/etc/paxos/tls"
+          name: paxos-tls
+          readOnly: true
       enableServiceLinks: false
       securityContext:
         fsGroup: 10001
@@ -1112,6 +1314,16 @@ spec:
       - emptyDir:
           sizeLimit: "64Mi"
         name: tmp
+      - name: paxos-tls
+        projected:
+          defaultMode: 288
+          sources:
+          - secret:
+              name: minimal-trust
+          - secret:
+              name: minimal-web
+          - secret:
+              name: minimal-proposer-tls
   updateStrategy:
     type: OnDelete
 ---
@@ -1119,7 +1331,7 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   annotations:
-    paxos.dev/applied-hash: deb755f1b8183e4d
+    paxos.dev/applied-hash: "346c09d0147d5dfb"
   labels:
     app.kubernetes.io/name: paxos-node
     app.kubernetes.io/instance: minimal
@@ -1151,7 +1363,7 @@ spec:
     metadata:
       annotations:
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: tmp
-        paxos.dev/template-hash: "47c4f9999d421454"
+        paxos.dev/template-hash: "3c3c73b9938c21aa"
       labels:
         app.kubernetes.io/name: paxos-node
         app.kubernetes.io/instance: minimal
@@ -1160,6 +1372,7 @@ spec:
         paxos.dev/cluster: minimal
         paxos.dev/role: learner
         paxos.dev/version: "0.9.0"
+        paxos.dev/tls: enabled
     spec:
       automountServiceAccountToken: false
       containers:
@@ -1215,8 +1428,24 @@ spec:
           value: information
         - name: PAXOS_LOG_FORMAT
           value: text
+        - name: PAXOS_METRICS_PORT
+          value: "9090"
         - name: PAXOS_CLUSTER_NAME
           value: minimal
+        - name: PAXOS_PEER_CERT_FILE
+          value: "/etc/paxos/tls/learner$(POD_NUMBER).crt"
+        - name: PAXOS_PEER_KEY_FILE
+          value: "/etc/paxos/tls/learner$(POD_NUMBER).key"
+        - name: PAXOS_PEER_TRUSTED_CA_FILE
+          value: "/etc/paxos/tls/nodes-ca.crt"
+        - name: PAXOS_CERT_FILE
+          value: "/etc/paxos/tls/server.crt"
+        - name: PAXOS_KEY_FILE
+          value: "/etc/paxos/tls/server.key"
+        - name: PAXOS_TRUSTED_CA_FILE
+          value: "/etc/paxos/tls/clients-ca.crt"
+        - name: PAXOS_WEB_PASSWORD_FILE
+          value: "/etc/paxos/tls/password"
         image: "paxos-node:0.9.0"
         imagePullPolicy: IfNotPresent
         livenessProbe:
@@ -1224,7 +1453,7 @@ spec:
           httpGet:
             path: "/healthz"
             port: web
-            scheme: HTTP
+            scheme: HTTPS
           periodSeconds: 10
           timeoutSeconds: 3
         name: node
@@ -1235,12 +1464,15 @@ spec:
         - containerPort: 7000
           name: peer
           protocol: TCP
+        - containerPort: 9090
+          name: metrics
+          protocol: TCP
         readinessProbe:
           failureThreshold: 1
           httpGet:
             path: "/readyz"
             port: web
-            scheme: HTTP
+            scheme: HTTPS
           periodSeconds: 2
           timeoutSeconds: 3
         resizePolicy:
@@ -1263,7 +1495,7 @@ spec:
           httpGet:
             path: "/healthz"
             port: web
-            scheme: HTTP
+            scheme: HTTPS
           periodSeconds: 2
           timeoutSeconds: 3
         volumeMounts:
@@ -1271,6 +1503,9 @@ spec:
           name: tmp
         - mountPath: "/data"
           name: data
+        - mountPath: "/etc/paxos/tls"
+          name: paxos-tls
+          readOnly: true
       enableServiceLinks: false
       securityContext:
         fsGroup: 10001
@@ -1294,6 +1529,16 @@ spec:
       - emptyDir:
           sizeLimit: "64Mi"
         name: tmp
+      - name: paxos-tls
+        projected:
+          defaultMode: 288
+          sources:
+          - secret:
+              name: minimal-trust
+          - secret:
+              name: minimal-web
+          - secret:
+              name: minimal-learner-tls
   updateStrategy:
     type: OnDelete
   volumeClaimTemplates:
@@ -1310,7 +1555,7 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   annotations:
-    paxos.dev/applied-hash: "6d1c9f5422061901"
+    paxos.dev/applied-hash: eb3e6709e065eab6
   labels:
     app.kubernetes.io/name: paxos-node
     app.kubernetes.io/instance: minimal
@@ -1342,7 +1587,8 @@ spec:
     metadata:
       annotations:
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: tmp
-        paxos.dev/template-hash: "89b72c668755d073"
+        paxos.dev/initial-root: minimal-root
+        paxos.dev/template-hash: d61ff517e0447ef7
       labels:
         app.kubernetes.io/name: paxos-node
         app.kubernetes.io/instance: minimal
@@ -1351,6 +1597,7 @@ spec:
         paxos.dev/cluster: minimal
         paxos.dev/role: client
         paxos.dev/version: "0.9.0"
+        paxos.dev/tls: enabled
     spec:
       automountServiceAccountToken: false
       containers:
@@ -1409,8 +1656,30 @@ spec:
           value: information
         - name: PAXOS_LOG_FORMAT
           value: text
+        - name: PAXOS_METRICS_PORT
+          value: "9090"
         - name: PAXOS_CLUSTER_NAME
           value: minimal
+        - name: PAXOS_PEER_CERT_FILE
+          value: "/etc/paxos/tls/client$(POD_NUMBER).crt"
+        - name: PAXOS_PEER_KEY_FILE
+          value: "/etc/paxos/tls/client$(POD_NUMBER).key"
+        - name: PAXOS_PEER_TRUSTED_CA_FILE
+          value: "/etc/paxos/tls/nodes-ca.crt"
+        - name: PAXOS_CERT_FILE
+          value: "/etc/paxos/tls/server.crt"
+        - name: PAXOS_KEY_FILE
+          value: "/etc/paxos/tls/server.key"
+        - name: PAXOS_TRUSTED_CA_FILE
+          value: "/etc/paxos/tls/clients-ca.crt"
+        - name: PAXOS_WEB_PASSWORD_FILE
+          value: "/etc/paxos/tls/password"
+        - name: PAXOS_CLIENT_CERT_AUTH
+          value: "true"
+        - name: PAXOS_CLIENT_CERT_OPTIONAL
+          value: "true"
+        - name: PAXOS_INITIAL_ROOT_PASSWORD_FILE
+          value: "/etc/paxos/root/password"
         image: "paxos-node:0.9.0"
         imagePullPolicy: IfNotPresent
         lifecycle:
@@ -1422,7 +1691,7 @@ spec:
           httpGet:
             path: "/healthz"
             port: web
-            scheme: HTTP
+            scheme: HTTPS
           periodSeconds: 10
           timeoutSeconds: 3
         name: node
@@ -1433,6 +1702,9 @@ spec:
         - containerPort: 7000
           name: peer
           protocol: TCP
+        - containerPort: 9090
+          name: metrics
+          protocol: TCP
         - containerPort: 6001
           name: client
           protocol: TCP
@@ -1441,7 +1713,7 @@ spec:
           httpGet:
             path: "/readyz"
             port: web
-            scheme: HTTP
+            scheme: HTTPS
           periodSeconds: 2
           timeoutSeconds: 3
         resizePolicy:
@@ -1464,12 +1736,18 @@ spec:
           httpGet:
             path: "/healthz"
             port: web
-            scheme: HTTP
+            scheme: HTTPS
           periodSeconds: 2
           timeoutSeconds: 3
         volumeMounts:
         - mountPath: "/tmp"
           name: tmp
+        - mountPath: "/etc/paxos/tls"
+          name: paxos-tls
+          readOnly: true
+        - mountPath: "/etc/paxos/root"
+          name: paxos-root
+          readOnly: true
       enableServiceLinks: false
       securityContext:
         fsGroup: 10001
@@ -1493,5 +1771,24 @@ spec:
       - emptyDir:
           sizeLimit: "64Mi"
         name: tmp
+      - name: paxos-tls
+        projected:
+          defaultMode: 288
+          sources:
+          - secret:
+              name: minimal-trust
+          - secret:
+              name: minimal-web
+          - secret:
+              name: minimal-client-tls
+      - name: paxos-root
+        projected:
+          defaultMode: 288
+          sources:
+          - secret:
+              items:
+              - key: password
+                path: password
+              name: minimal-root
   updateStrategy:
     type: OnDelete
