@@ -69,7 +69,7 @@ prints_as_with_runtime() {
 
 generates_the_same() {
   prints_as_with_runtime operator crd && prints_as_with_runtime operator render -f manifests/samples/production.yaml \
-    && prints_as_with_runtime swarm generate -f manifests/samples/documented.yaml
+    && prints_as_with_runtime swarm generate -f manifests/samples/documented.yaml --tls-folder "$work/paxos.tls"
 }
 
 # Checks what krew relies on: each archive is served, has its checksum, and contains the files that are taken from it.

@@ -48,7 +48,7 @@ public sealed class CertificateTests
         simulation.Edit(spec => spec with { Tls = SecureClusters.ByOperator });
         RunAndCount(restarts: 1);
 
-        simulation.Edit(spec => spec with { Tls = new TlsSpec(), Version = "0.3.0" });
+        simulation.Edit(spec => spec with { Tls = new() { Source = TlsSource.None }, Version = "0.3.0" });
         simulation.Expect("Stalled", "True", "VersionTooOld: spec.version is 0.3.0, and the nodes still have TLS.");
         simulation.Edit(spec => spec with { Version = "0.4.0" });
         RunAndCount(restarts: 10);

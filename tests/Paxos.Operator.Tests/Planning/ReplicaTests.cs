@@ -155,11 +155,15 @@ public sealed class ReplicaTests
 
         simulation.Run();
         simulation.Expect("Ready", "True", "AllNodesReady");
-        simulation.Expect("Advice", "True", "After a promotion the operator will set the password of root.");
+        if (state is not null)
+        {
+            // Before a node reports its state, it may not have its source's users.
+            simulation.Expect("Advice", "True", "After a promotion the operator will set the password of root.");
+        }
 
         simulation.Replicas["client1"] = Promoted;
         var plan = simulation.Plan();
-        Assert.Equal([new SetPassword("root")], plan.Actions.OfType<ChangeAccess>().Single().Changes);
+        Assert.Equal([new SetPassword("root")], plan.Actions.OfType<ChangeAccess>().Single().Changes.Where(it => !it.IsBookkeeping));
         Assert.Equal(Reasons.QuotasPending, Assert.Single(plan.Waits).Reason);
     }
 

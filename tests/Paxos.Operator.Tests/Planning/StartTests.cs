@@ -46,7 +46,7 @@ public sealed class StartTests
     public void A_running_cluster_gets_users_without_a_restart_even_if_its_status_was_lost()
     {
         var simulation = WithAuth("0.7.0");
-        simulation.Edit(spec => spec with { Auth = new() });
+        simulation.Edit(spec => spec with { Insecure = true, Auth = new() });
         simulation.Run();
 
         simulation.Edit(spec => spec with { Auth = new() { Enabled = true } });
@@ -61,7 +61,7 @@ public sealed class StartTests
         var simulation = WithAuth("0.7.0");
         simulation.Run();
 
-        simulation.Edit(spec => spec with { Auth = new() });
+        simulation.Edit(spec => spec with { Insecure = true, Auth = new() });
         simulation.Access = new(false, new Dictionary<string, IReadOnlyList<KeyGrant>>(), new Dictionary<string, UserState>());
         simulation.Run();
 
