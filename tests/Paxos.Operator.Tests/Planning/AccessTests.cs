@@ -15,7 +15,7 @@ public sealed class AccessTests
     private const string Owner = "prod/paxos";
 
     private static readonly string Sample = Samples.Read("secure.yaml");
-    private static readonly AuthSpec Listed = Samples.Valid(Sample).Spec.Auth;
+    private static readonly AuthSpec Listed = Samples.Valid(Sample).Spec.Auth with { Enabled = true };
 
     private readonly Dictionary<string, IReadOnlyList<KeyGrant>> roles = [];
     private readonly Dictionary<string, UserState> users = [];
@@ -30,16 +30,16 @@ public sealed class AccessTests
     [InlineData("access: Read,", "access: read,", "spec.auth.roles[1].permissions[0].access must be Read, Write or ReadWrite.")]
     [InlineData("{access: Read, prefix: /billing/}", "all", "must be a mapping of the fields access, prefix, key. It is 'all'.")]
     [InlineData("{name: billing-etcd}", "{key: a}", "spec.auth.users[0].passwordSecret.name is missing.")]
-    [InlineData("source: Operator", "serverNames: ['db:6001']\n    source: Operator", "without a port. It has 'db:6001'.")]
-    [InlineData("source: Operator", "serverNames: [xn--0.example]\n    source: Operator", "It has 'xn--0.example'.")]
+    [InlineData("  auth:", "  tls: {serverNames: ['db:6001']}\n  auth:", "without a port. It has 'db:6001'.")]
+    [InlineData("  auth:", "  tls: {serverNames: [xn--0.example]}\n  auth:", "It has 'xn--0.example'.")]
     public void A_mistake_in_the_lists_is_explained(string right, string wrong, string words) => Assert.Contains(
         words,
         Assert.Single(ClusterReader.Read(Sample.Replace(right, wrong, StringComparison.Ordinal)).Errors).Text,
         StringComparison.Ordinal);
 
     [Fact]
-    public void The_lists_are_written_as_they_were_read() =>
-        Assert.Equivalent(Listed, Samples.Valid(ClusterWriter.Write(Samples.Valid(Sample))).Spec.Auth, strict: true);
+    public void The_lists_are_written_as_they_were_read() => Assert.Equivalent(
+        Listed with { EnabledField = null }, Samples.Valid(ClusterWriter.Write(Samples.Valid(Sample))).Spec.Auth, strict: true);
 
     [Theory]
     [InlineData("a/", null, "612F", "6130")]
@@ -112,7 +112,7 @@ public sealed class AccessTests
     {
         FillAsListed();
         var simulation = WithUsers(isEnabled: true);
-        simulation.Edit(spec => spec with { Auth = new(), Tls = new() });
+        simulation.Edit(spec => spec with { Insecure = true, Auth = new() { Enabled = false }, Tls = new() { Source = TlsSource.None } });
 
         simulation.Run(passes: 15);
         Assert.Equal([new SwitchUsers(IsOn: false)], Assert.IsType<ChangeAccess>(Assert.Single(simulation.Plan().Actions)).Changes);
