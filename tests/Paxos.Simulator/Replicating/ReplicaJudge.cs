@@ -85,8 +85,12 @@ internal sealed class ReplicaJudge(ReplicaWorld world)
     {
         if (before.Fault is null && cluster.State.Fault is { } fault)
         {
-            var isOvertaken = world.At(before.Source).Store.CompactRevision > cluster.Store.Revision + 1;
-            Expect(fault.Condition == ReplicaCondition.SourceCompacted && isOvertaken, "replica-alarm", () => $"false alarm: {fault}.");
+            var source = world.At(before.Source);
+            var isTrue = fault == ReplicaFault.UsersChangedUnderFence
+                ? source.IsEtcd && before.Stage == ReplicaStage.Unfencing
+                    && source.Store.Access.State.Revision != cluster.Store.Access.State.Revision
+                : fault.Condition == ReplicaCondition.SourceCompacted && source.Store.CompactRevision > cluster.Store.Revision + 1;
+            Expect(isTrue, "replica-alarm", () => $"false alarm: {fault}.");
         }
 
         if (operation is PromoteReplica && before.IsReplica && !cluster.State.IsReplica)
