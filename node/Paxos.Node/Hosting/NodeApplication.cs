@@ -102,16 +102,15 @@ internal static partial class NodeApplication
         loader.OpenFolder();
         var restored = loader.Folder;
         StartChecks.Run(options, restored);
-
-        // A wrong file ends the start before the data folder is written.
-        app.Services.GetService<InitialRootPassword>();
-        app.Services.GetRequiredService<CertificateWatcher>().Start(app.Lifetime.ApplicationStopping);
         var isFolderUsed = options.Data is { } data && StartChecks.WasUsed(data);
         if (app.Services.GetRequiredService<ClosedRecord>().Open(isFolderUsed) is { } refusal)
         {
             return Refuse([refusal]);
         }
 
+        // A wrong file ends the start before the data folder is written.
+        app.Services.GetService<InitialRootPassword>();
+        app.Services.GetRequiredService<CertificateWatcher>().Start(app.Lifetime.ApplicationStopping);
         foreach (var warning in options.Warnings.Concat(restored?.Warnings ?? []))
         {
             LogSettingWarning(logger, warning);

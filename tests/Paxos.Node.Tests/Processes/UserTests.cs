@@ -2,7 +2,6 @@ using System.Text;
 using Grpc.Core;
 using Grpc.Net.Client;
 using Paxos.Node.ClientApi.Guarding;
-using Paxos.Node.Observability.Pages;
 using Paxos.Node.Protos.Etcd;
 using Paxos.Node.Tests.ClientApi.Users;
 using Paxos.Processes;
