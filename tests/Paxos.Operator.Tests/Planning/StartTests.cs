@@ -167,6 +167,7 @@ public sealed class StartTests
     {
         var simulation = SecureClusters.Empty(SecureClusters.ByOperator);
         simulation.Edit(spec => spec with { Version = version, Auth = new() { Enabled = true } });
+        simulation.AppliesAccess = true;
         simulation.Access = new(
             IsEnabled: true,
             new Dictionary<string, IReadOnlyList<KeyGrant>> { ["root"] = [] },
