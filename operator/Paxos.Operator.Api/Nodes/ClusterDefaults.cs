@@ -11,7 +11,7 @@ internal static class ClusterDefaults
     /// <summary>Two learners, no memory limit, and a quota of 2 GiB.</summary>
     public const string Fixed = "0.1";
 
-    /// <summary>Learners and copies follow from the acceptors, and the store's limit from disks and memory. The cluster is closed.</summary>
+    /// <summary>Learners and copies follow from the acceptors, and the store's limit from disks and memory. It is closed.</summary>
     public const string Fitted = "0.9";
 
     /// <summary>The annotation of claims, and the label of Swarm's services, that records them; absent for <see cref="Fixed"/>.</summary>

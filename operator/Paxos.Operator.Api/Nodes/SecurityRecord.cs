@@ -63,7 +63,9 @@ internal sealed record SecurityRecord
     public string ToText()
     {
         var text = ClusterWriter.ToJson(this, Schema).ToJsonString();
-        return text.Length <= TextLengthMax ? text : (this with { Auth = Auth with { Roles = [], Users = [] }, Incomplete = true }).ToText();
+        return text.Length <= TextLengthMax
+            ? text
+            : (this with { Auth = Auth with { Roles = [], Users = [] }, Incomplete = true }).ToText();
     }
 
     public SecurityStatus ToStatus() => new() { Tls = $"{Tls.Source}", Users = Auth.Enabled, Record = ToText() };

@@ -40,7 +40,7 @@ public sealed record PaxosCluster
     /// <summary>The status, which only the operator writes. A resource that was read from a file has none.</summary>
     public ClusterStatus Status { get; init; } = new();
 
-    /// <summary>What <see cref="ClusterDefaults.Apply"/> has decided about TLS and users; null while the spec is as it was written.</summary>
+    /// <summary>What <see cref="ClusterDefaults.Apply"/> has decided about TLS and users; null in a spec as it was written.</summary>
     internal ClusterSecurity? Security { get; init; }
 }
 

@@ -7,7 +7,8 @@ namespace Paxos.Operator.Api.Validation;
 /// <summary>Rules about TLS, users and roles.</summary>
 internal static class SecurityRules
 {
-    public const string InsecureRule = "needs spec.insecure: true, because everybody who reaches the cluster could read and write all keys.";
+    public const string InsecureRule =
+        "needs spec.insecure: true, because everybody who reaches the cluster could read and write all keys.";
 
     private const string Enabled = "spec.auth.enabled";
     private const string Source = "spec.tls.source";

@@ -33,7 +33,8 @@ internal static class ExposureRule
     }
 
     private static bool IsHeld(PaxosCluster cluster, ObservedState observed) =>
-        cluster.Spec.Insecure != true && !cluster.Security!.Record.IsClosed && cluster.Spec.Clients.Service.Type > TypeOf(cluster, observed);
+        cluster.Spec.Insecure != true && !cluster.Security!.Record.IsClosed
+        && cluster.Spec.Clients.Service.Type > TypeOf(cluster, observed);
 
     // The types are ordered by how far they reach.
     private static ServiceType TypeOf(PaxosCluster cluster, ObservedState observed) =>
@@ -46,6 +47,7 @@ internal static class ExposureRule
         Type = TypeOf(cluster, observed),
         LoadBalancerClass = null,
         LoadBalancerSourceRanges = [],
-        ExternalTrafficPolicy = TypeOf(cluster, observed) == ServiceType.ClusterIP ? null : cluster.Spec.Clients.Service.ExternalTrafficPolicy,
+        ExternalTrafficPolicy =
+            TypeOf(cluster, observed) == ServiceType.ClusterIP ? null : cluster.Spec.Clients.Service.ExternalTrafficPolicy,
     };
 }
