@@ -37,7 +37,9 @@ public sealed class ClosedClusterTests(ITestOutputHelper output) : RealHostsTest
         await cluster.PatchAsync("""{"insecure": true}""");
         await cluster.UntilReadyAsync();
         Assert.Equal("OK", await cluster.PutAsync(tls, "any"));
-        output.WriteLine((await Hosts.TryPluginAsync("status", "orders")).Text);
+        var (_, status) = await Hosts.TryPluginAsync("status", "orders");
+        output.WriteLine(status);
+        Assert.Single(status.Split('\n'), line => line.Contains("open to anybody", StringComparison.Ordinal));
 
         await cluster.ApplyAsync(Versions, Combined, Users, "insecure: false");
         await AssertClosedAsync("closed again");

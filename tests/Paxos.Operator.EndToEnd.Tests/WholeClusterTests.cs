@@ -35,7 +35,7 @@ public sealed class WholeClusterTests(ITestOutputHelper output) : RealHostsTests
         Assert.Equal("etcdserver: user name is empty", await cluster.PutAsync(await cluster.LoadAsync($"{name}-trust"), "stranger"));
 
         var clock = Stopwatch.StartNew();
-        await using var workload = await Workload.StartAsUserAsync(cluster, "roll", "app");
+        await using var workload = await Workload.StartAsRootAsync(cluster, "roll");
         await RollsAsync(cluster, formed);
         output.WriteLine($"Rolled in {clock.Elapsed.TotalSeconds:0} s: {await workload.FinishAsync()}");
 

@@ -43,7 +43,7 @@ internal sealed record ClusterSecurity(SecurityRecord Record, IReadOnlyList<Find
             Tls = spec.Tls.Source is null && !spec.Tls.IsLeftOut ? SourceOf(tls) : tls,
 
             // The entries of a cluster with the default user are additions, which end with the section. Otherwise they are all it has.
-            Auth = before.DefaultUser || !auth.Enabled ? new() { Enabled = auth.Enabled } : auth,
+            Auth = before.DefaultUser ? new() { Enabled = auth.Enabled } : auth,
             AddedAuth = defaultUser ? null : FollowAddition(spec.Auth, auth, before.AddedAuth),
             DefaultUser = defaultUser,
             Insecure = spec.Insecure == true,
@@ -75,15 +75,13 @@ internal sealed record ClusterSecurity(SecurityRecord Record, IReadOnlyList<Find
         var given => given with { Source = before.Tls.Source, IssuerRef = before.Tls.IssuerRef, NodesSecret = before.Tls.NodesSecret },
     };
 
-    private static AuthSpec AuthOf(ClusterSpec spec, SecurityRecord before) => spec.Auth switch
+    private static AuthSpec AuthOf(ClusterSpec spec, SecurityRecord before)
     {
-        { EnabledField: not null } given => given,
-
-        // Only adding the word opens. Where it stood already, a section that is missing now was lost.
-        var given when spec.Insecure == true && !before.Insecure && !given.PresentUsers.Any() => given with { Enabled = false },
-        { IsLeftOut: true } when before.AddedAuth is null => before.Auth,
-        var given => given with { Enabled = before.Auth.Enabled },
-    };
+        // Only adding the word opens. Where it stood already, a field that is missing now was lost.
+        var opens = spec.Insecure == true && !before.Insecure && !spec.Auth.PresentUsers.Any();
+        var section = spec.Auth.IsLeftOut && before.AddedAuth is null ? before.Auth : spec.Auth;
+        return section with { Enabled = spec.Auth.EnabledField ?? (before.Auth.Enabled && !opens) };
+    }
 
     private static string? FollowAddition(AuthSpec given, AuthSpec effective, string? before)
     {

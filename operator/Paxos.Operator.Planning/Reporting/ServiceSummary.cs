@@ -9,6 +9,8 @@ namespace Paxos.Operator.Planning.Reporting;
 /// </summary>
 internal static class ServiceSummary
 {
+    private const string OpenClause = "; it is open to anybody on its network";
+
     /// <summary>Returns the sentence, such as <c>serves, and 1 may fail</c>; null if no node reports one.</summary>
     public static string? Find(ClusterView view)
     {
@@ -41,7 +43,8 @@ internal static class ServiceSummary
         return string.Join(';', reported.Sentence.Split(';').Skip(1).Prepend($"{verdict}: {cause}"));
     }
 
-    /// <summary>Returns the sentence followed by a message.</summary>
-    public static string PrependTo(ClusterView view, string message) =>
-        Find(view) is { } sentence ? $"The cluster {sentence.TrimEnd('.')}. {message}" : message;
+    /// <summary>Returns the sentence followed by a message. That a cluster is open is said once, and not in every condition.</summary>
+    public static string PrependTo(ClusterView view, string message) => Find(view) is { } sentence
+        ? $"The cluster {sentence.Replace(OpenClause, "", StringComparison.Ordinal).TrimEnd('.')}. {message}"
+        : message;
 }

@@ -26,6 +26,16 @@ internal sealed class Workload(ClientLoad load, IRoute route) : IAsyncDisposable
         return await StartAsync(route, prefix, sharing);
     }
 
+    /// <summary>The same in a cluster that lists no users: at the default user's address, and as root, who alone may compact.</summary>
+    public static async Task<Workload> StartAsRootAsync(TestCluster cluster, string prefix)
+    {
+        var (secret, root) = (await cluster.SecretAsync($"{cluster.Name}-user-app"), await cluster.SecretAsync($"{cluster.Name}-root"));
+        (secret["username"], secret["password"]) = (root["username"], root["password"]);
+        var route = new SecretRoute(secret, "endpoints");
+        await route.LogInAsync();
+        return await StartAsync(route, prefix, sharing: default);
+    }
+
     /// <summary>The longest time so far without an acknowledged write.</summary>
     public TimeSpan LongestGap => Audit.LongestGap(load, TimeSpan.Zero, load.Now);
 

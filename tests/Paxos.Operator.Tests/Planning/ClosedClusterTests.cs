@@ -137,6 +137,21 @@ public sealed class ClosedClusterTests
         simulation.Expect("Advice", "True", "spec.auth is left out");
     }
 
+    [Theory]
+    [InlineData("", "app")]
+    [InlineData(Both, "team")]
+    public void Opening_a_cluster_takes_no_Secret_from_its_applications(string lines, string user)
+    {
+        var simulation = Found("0.9.0", lines);
+        var password = simulation.Secrets.All[$"orders-user-{user}"].Password();
+        RunWith(simulation, "0.9.0", "");
+
+        Assert.Equal("TLS", RunWith(simulation, "0.9.0", "insecure: true"));
+
+        Assert.Contains(ClusterDefaults.Apply(simulation.Cluster).Spec.Auth.Users, listed => listed.Name == user);
+        Assert.Equal(password, simulation.Secrets.All[$"orders-user-{user}"].Password());
+    }
+
     [Fact]
     public void TLS_and_users_can_go_in_one_edit() =>
         Assert.Equal("plaintext", RunWith(Found("0.9.0", ""), "0.9.0", "insecure: true\ntls: {source: None}"));
