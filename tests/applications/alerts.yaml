@@ -35,7 +35,7 @@ tests:
 - name: so is one that the chart has installed, and that was never scraped
   interval: 1m
   input_series:
-  - {series: 'paxos_operator:installed', values: 1x20}
+  - {series: 'paxos_operator_installed', values: 1x20}
   promql_expr_test:
   - {expr: *firing, eval_time: 10m, exp_samples: [{labels: '{alertname="PaxosOperatorWithoutLeader"}', value: 1}]}
 - name: a store that exists is missed once, also beside a namesake, until it is scraped or deleted

@@ -385,7 +385,7 @@ groups:
     expr: |-
       absent(paxos_operator_leader == 1)
         and on () (
-          count(present_over_time(paxos_operator_leader[1d])) or paxos_operator:installed or count(paxos_node_info{paxos_dev_cluster!=""})
+          count(present_over_time(paxos_operator_leader[1d])) or paxos_operator_installed or count(paxos_node_info{paxos_dev_cluster!=""})
         )
     for: 5m
     labels: {severity: warning}

@@ -72,7 +72,7 @@ spec: {{- .Files.Get "alerts/paxos.yaml" | replace "runbook_url: docs/" (printf 
   # With this, PaxosOperatorWithoutLeader also fires if Prometheus has never scraped the operator, and so knows of no cluster.
   - name: paxos-installation
     rules:
-    - {record: "paxos_operator:installed", expr: vector(1)}
+    - {record: paxos_operator_installed, expr: vector(1)}
 {{- end }}
 {{- if .Values.monitoring.grafanaDashboard }}
 ---

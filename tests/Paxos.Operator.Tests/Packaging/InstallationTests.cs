@@ -111,7 +111,7 @@ public sealed partial class InstallationTests(WholeKubernetes whole) : IAsyncLif
 
         var named = Named().Matches(text).Select(match => match.Value).Distinct().ToList();
         Assert.InRange(named.Count, 10, 50);
-        Assert.Empty(named.Except(exported));
+        Assert.Empty(named.Except(exported).Except(rule.Select(one => (string?)one!["record"])));
     }
 
     // A step of the notes stands on a line of its own, indented.
