@@ -48,14 +48,16 @@ internal static class TlsOutput
     {
         var host = hosts.FirstOrDefault(host => !host.StartsWith('*'));
         var endpoints = host is null ? "" : $" --endpoints {ShellWord.Quote($"{Endpoint.Defaults[0] with { Host = host }}")}";
-        var name = folder.NodeNames.Count > 0 ? folder.NodeNames[0] : "NAME";
-        var options = folder.NodeOptions(name).Select(option => $"\n  {string.Join(' ', option.Select(ShellWord.Quote))}");
+        var cluster = folder.Cluster == TlsFolder.DefaultCluster ? "" : $" --cluster-name {folder.Cluster}";
+        var root = ShellWord.Quote(folder.Root);
         return $"""
 
-            Start {name} with these options, and each other node with its own peer pair:{string.Join(" \\", options)}
+            Start each node with:
+              --tls-folder {root}{cluster}
             Connect as root:
-              paxosctl{endpoints} --tls-folder {ShellWord.Quote(folder.Root)} status
-            Copy to a machine only the files that its options name. {Path.Combine(folder.Root, "private")} can sign anything: keep it safe.
+              paxosctl{endpoints} --tls-folder {root} status
+            A node's machine needs only nodes-ca.crt, clients-ca.crt, server.*, web-password and its own pair in nodes/.
+            {Path.Combine(folder.Root, "private")} can sign anything: keep it safe.
             """;
     }
 

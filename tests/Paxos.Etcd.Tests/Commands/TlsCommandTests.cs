@@ -48,6 +48,19 @@ public sealed class TlsCommandTests : IDisposable
         });
     }
 
+    [Theory]
+    [InlineData("", "my tls'\n")]
+    [InlineData("--cluster-name orders", "my tls' --cluster-name orders\n")]
+    public async Task A_new_folder_comes_with_the_options_of_its_nodes_and_of_paxosctl(string options, string nodeOptions)
+    {
+        string[] words = ["tls", "create", Folder.Root, .. $"--host *.example.com,::2 {options}".TrimEnd().Split(' ')];
+
+        var outcome = await new PaxosctlProgram().RunAsync(words, "", lines: null);
+
+        Assert.Contains($"  --tls-folder '{parent}/{nodeOptions}", outcome.Output, StringComparison.Ordinal);
+        Assert.Contains($"[::2]:6001' --tls-folder '{Folder.Root}' status", outcome.Output, StringComparison.Ordinal);
+    }
+
     // Nodes warn from the same day on.
     [Theory]
     [InlineData(6, 3650, false, false)]
