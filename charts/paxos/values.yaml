@@ -24,26 +24,34 @@ image:
   pullPolicy: IfNotPresent
   pullSecrets: []
 
+# A new release gets a generated password, certificates between its members, and a network policy for its namespace.
+# With true it gets none of them unless they are set below, so anybody can read and write it.
+insecure: false
+
+# The values that are commented out have no default. Left out, they and the Secrets' names stay as the release has them.
 auth:
   # With create, a store without users gets root, and admits nobody else. Later passwords are set by 'etcdctl user passwd'.
+  # A new release has it, unless it is a replica or clients must show a certificate.
   rbac:
-    create: false
+    # create: true
+    # Without these two, the password is generated, in the Secret that has the StatefulSet's name.
     rootPassword: ""
     existingSecret: ""
     existingSecretPasswordKey: etcd-root-password
   # The certificate must name the Service and *.NAME-headless.NAMESPACE.svc.DOMAIN. A renewed one is used without a restart.
   client:
-    secureTransport: false
+    # secureTransport: true
     existingSecret: ""
     # Whether clients must show a certificate from the CA, whose common name is their user.
-    enableAuthentication: false
+    # enableAuthentication: true
     certFilename: cert.pem
     certKeyFilename: key.pem
     # Only with enableAuthentication; ca.crt unless set.
     caFilename: ""
   # Mutual TLS between the members. It cannot be switched later.
   peer:
-    secureTransport: false
+    # secureTransport: true
+    # Without it, a certificate for ten years is generated, in the Secret NAME-peer.
     existingSecret: ""
     certFilename: cert.pem
     certKeyFilename: key.pem
@@ -100,11 +108,14 @@ updateStrategy:
 pdb:
   create: true
 
-# The peer port knows no users, so only members may reach it.
+# Only members reach the peer port. Without the two values below, the policy admits whom it did when the release was founded.
+# By default that is the release's namespace, or everybody if service.type is not ClusterIP. Everybody may read the metrics.
 networkPolicy:
   enabled: true
-  # With false, only pods with the label NAME-client=true reach the other ports, and those that your own policies admit.
-  allowExternal: true
+  # Those whose pods reach the client port, besides the release's own.
+  # namespaces: [shop]
+  # With true, everybody does. With false and no namespaces, only pods with the label NAME-client=true; that goes for the metrics too.
+  # allowExternal: true
 
 # The user and group are those of Bitnami's chart, so that the kubelet leaves the owners in one of its claims alone.
 podSecurityContext:

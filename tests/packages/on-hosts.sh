@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Publishes the packages to a registry beside a Kubernetes with real kubelets, and installs only what was published. prepare.sh comes first.
-# Arguments: the parts to run, of chart, embedded and operator; all by default. The last line is "N passed, N failed".
+# Arguments: the parts to run, of chart, access, embedded and operator; all by default. The last line is "N passed, N failed".
 set -uo pipefail
 root=$(cd "$(dirname "${BASH_SOURCE[0]}")/../.." && pwd)
 cd "$root" || exit
@@ -19,6 +19,7 @@ source tests/packages/chart.sh
 readonly REGISTRY_ADDRESS=10.10.0.1:5000
 readonly PUBLISHED=$REGISTRY_ADDRESS/owner/paxos
 HELM=$(command -v helm)
+source tests/packages/chart-access.sh
 
 publish() {
   mkdir "$work/home" && serve_registry "$REGISTRY_ADDRESS" && serve_forge && make_candidate && echo "$revision" > "$FORGE/tags/$TAG" \
@@ -28,6 +29,10 @@ publish() {
 # Arguments: the published chart, the release's name, and options.
 install_chart() {
   helm upgrade --install "$2" "oci://$PUBLISHED/charts/$1" --plain-http --version "$VERSION" "${@:3}"
+}
+
+render_chart() {
+  helm template "$2" "oci://$PUBLISHED/charts/$1" --plain-http --version "$VERSION" "${@:3}" | sed '/^\(Pulled\|Digest\): /d'
 }
 
 apply_published() {
@@ -52,7 +57,7 @@ test_operator() {
 }
 
 trap '{ stop_writers; kill "${servers[@]}"; rm -rf "$work"; } 2> /dev/null' EXIT
-[[ $# -gt 0 ]] || set -- chart embedded operator
+[[ $# -gt 0 ]] || set -- chart access embedded operator
 check "the release is published" publish
 for part in "$@"; do
   "test_$part" || check "the part '$part' runs to its end" false

@@ -12,32 +12,6 @@
   {{- include "paxos.refuse" (list "image.repository must be the image paxos-etcd, not" .Values.image.repository
     "from the values for etcd. Set it and image.tag, or remove both from the parent chart.") -}}
 {{- end -}}
-{{- with .Values.auth.rbac -}}
-  {{- $passwords := len (compact (list .rootPassword .existingSecret)) -}}
-  {{- if and (or .create .enabled) (ne $passwords 1) -}}
-    {{- include "paxos.refuse" (list "auth.rbac.create needs either auth.rbac.rootPassword or auth.rbac.existingSecret. Set one."
-      "None is generated, because a restored store would keep a password that was lost with its namespace.") -}}
-  {{- else if and $passwords (not (or .create .enabled)) -}}
-    {{- fail "auth.rbac has a password, but the store would be open. Set auth.rbac.create=true, or remove the password." -}}
-  {{- end -}}
-{{- end -}}
-{{- range $port, $tls := pick .Values.auth "client" "peer" -}}
-  {{- if and (or $tls.secureTransport $tls.existingSecret $tls.enableAuthentication) (not (and $tls.secureTransport $tls.existingSecret)) -}}
-    {{- fail (printf "TLS needs both auth.%s.secureTransport=true and auth.%s.existingSecret. Set both." $port $port) -}}
-  {{- end -}}
-{{- end -}}
-{{- with .Values.auth.client -}}
-  {{- if and .secureTransport .caFilename (not .enableAuthentication) -}}
-    {{- include "paxos.refuse" (list "auth.client.caFilename is" .caFilename "but clients would need no certificate."
-      "Set auth.client.enableAuthentication=true, or auth.client.caFilename=\"\".") -}}
-  {{- end -}}
-{{- end -}}
-{{- with .Values.replicaOf -}}
-  {{- if and .endpoints (or $.Values.auth.rbac.create $.Values.auth.rbac.enabled) (not (or .passwordSecret .certificateSecret)) -}}
-    {{- include "paxos.refuse" (list "auth.rbac would have no effect: a replica has the users of its source, and replicaOf has no login."
-      "Set replicaOf.passwordSecret. If the source has no users, set auth.rbac after the switchover, and remove replicaOf then.") -}}
-  {{- end -}}
-{{- end -}}
 {{- if and (eq .Values.autoCompactionMode "revision") (not (regexMatch "^\"?[0-9]*\"?$" (toJson .Values.autoCompactionRetention))) -}}
   {{- include "paxos.refuse" (list "With autoCompactionMode=revision, autoCompactionRetention must be a number of revisions, not"
     .Values.autoCompactionRetention "as now. Set it, for example to 1000.") -}}
@@ -61,12 +35,10 @@
 {{- define "paxos.checkExisting" -}}
 {{- $name := include "paxos.fullname" . -}}
 {{- $way := "Install a cluster of another name with replicaOf, and switch to it; see docs/operate/plain-chart.md." -}}
-{{- $found := list -}}
 {{- with lookup "apps/v1" "StatefulSet" .Release.Namespace $name -}}
   {{- if not (hasKey .spec.selector.matchLabels "paxos.dev/members") -}}
     {{- include "paxos.refuse" (list "The StatefulSet" $name "is another chart's, and this store cannot read etcd's files." $way) -}}
   {{- end -}}
-  {{- $found = list .spec.selector.matchLabels -}}
   {{- $class := include "paxos.storageClass" $ -}}
   {{- range $.Values.persistence.enabled | ternary .spec.volumeClaimTemplates list -}}
     {{- $present := hasKey .spec "storageClassName" | ternary (.spec.storageClassName | default "-") "" -}}
@@ -75,20 +47,19 @@
         "in a StatefulSet. Keep it, or run 'kubectl delete statefulset" $name "--cascade=orphan' first: new claims then get it.") -}}
     {{- end -}}
   {{- end -}}
-{{- else -}}
-  {{- range until 7 -}}
-    {{- $claim := lookup "v1" "PersistentVolumeClaim" $.Release.Namespace (printf "data-%s-%d" $name .) -}}
-    {{- $found = append $found (pick (dig "metadata" "labels" dict $claim) "paxos.dev/members") -}}
-  {{- end -}}
 {{- end -}}
-{{- range $found -}}
+{{- with .record.labels -}}
   {{- $members := get . "paxos.dev/members" -}}
   {{- if and $members (ne $members (toString $.Values.replicaCount)) -}}
     {{- include "paxos.refuse" (list "replicaCount must stay" $members "and is" $.Values.replicaCount
       "now. Only the operator (the chart paxos-operator) changes the members of a running cluster." $way) -}}
   {{- end -}}
   {{- $scheme := get . "paxos.dev/peer-scheme" -}}
-  {{- if and $scheme (ne $scheme (include "paxos.scheme" $.Values.auth.peer)) -}}
+  {{- if and (eq $scheme "https") (not $.access.secrets.peer) (not (kindIs "bool" $.Values.auth.peer.secureTransport)) -}}
+    {{- include "paxos.refuse" (list "The claims of" $name "are of a store with certificates, and the ConfigMap" (print $name "-record")
+      "does not say which. Give the values of auth that it had; for generated Secrets, auth.rbac.create=true and"
+      "auth.peer.secureTransport=true. For an empty store, delete the claims.") -}}
+  {{- else if and $scheme (ne $scheme (include "paxos.scheme" $.access.secrets.peer)) -}}
     {{- include "paxos.refuse" (list "auth.peer.secureTransport cannot change: a restarted member would not reach the others."
       "Only the operator (the chart paxos-operator) switches TLS in a running cluster." $way) -}}
   {{- end -}}

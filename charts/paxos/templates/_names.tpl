@@ -1,6 +1,11 @@
-{{/* Helm's usual rule. Under an alias, .Chart.Name is the alias. */}}
+{{/* Under an alias, .Chart.Name is the alias. */}}
+{{- define "paxos.name" -}}
+{{ .Values.nameOverride | default .Chart.Name }}
+{{- end -}}
+
+{{/* Helm's usual rule. */}}
 {{- define "paxos.fullname" -}}
-{{- $name := .Values.nameOverride | default .Chart.Name -}}
+{{- $name := include "paxos.name" . -}}
 {{- $joined := contains $name .Release.Name | ternary .Release.Name (printf "%s-%s" .Release.Name $name) -}}
 {{- .Values.fullnameOverride | default $joined | trunc 63 | trimSuffix "-" -}}
 {{- end -}}
@@ -14,9 +19,20 @@
 {{ include "paxos.fullname" . }}-headless.{{ .Release.Namespace }}.svc.{{ .Values.clusterDomain }}
 {{- end -}}
 
-{{/* Argument: auth.client or auth.peer. */}}
+{{/* Argument: the port's entry in .access.secrets. */}}
 {{- define "paxos.scheme" -}}
-{{ .secureTransport | ternary "https" "http" }}
+{{ empty . | ternary "http" "https" }}
+{{- end -}}
+
+{{/* A value as its user sets it, which under a parent chart is below this chart's name. Arguments: the root context, and the value. */}}
+{{- define "paxos.valueName" -}}
+{{- $parents := (first .).Template.BasePath | trimSuffix "/templates" | splitList "/charts/" | rest -}}
+{{ append $parents (last .) | join "." }}
+{{- end -}}
+
+{{/* What is generated is a hook, and rendered only while it is missing. So no upgrade, rollback or uninstall touches it. */}}
+{{- define "paxos.hook" -}}
+helm.sh/hook: pre-install,pre-upgrade
 {{- end -}}
 
 {{/* A global registry is a mirror of all images, so it also replaces the one that the repository names. */}}
@@ -39,7 +55,7 @@
 {{- end -}}
 
 {{- define "paxos.selector" -}}
-app.kubernetes.io/name: {{ .Values.nameOverride | default .Chart.Name | quote }}
+app.kubernetes.io/name: {{ include "paxos.name" . | quote }}
 app.kubernetes.io/instance: {{ .Release.Name | quote }}
 {{- end -}}
 
@@ -49,7 +65,7 @@ cluster, as under Argo CD. The claims inherit it.
 */}}
 {{- define "paxos.fixedLabels" -}}
 paxos.dev/members: {{ .Values.replicaCount | quote }}
-paxos.dev/peer-scheme: {{ include "paxos.scheme" .Values.auth.peer }}
+paxos.dev/peer-scheme: {{ include "paxos.scheme" .access.secrets.peer }}
 {{- end -}}
 
 {{- define "paxos.metadata" -}}

@@ -3,8 +3,12 @@
 {{- $selector := include "paxos.selector" . | fromYaml }}
 {{- $labels := merge (include "paxos.fixedLabels" . | fromYaml) $selector }}
 {{- $variables := include "paxos.variables" . | fromYaml }}
+{{- /* With TLS, etcdctl would also need a CA and a name that the chart does not know. */}}
+{{- $login := empty .access.secrets.client | ternary (include "paxos.login" . | fromYaml) dict }}
 {{- range .Values.extraEnvVars }}
 {{- $variables = omit $variables .name }}
+{{- /* An owner who sets up etcdctl has an identity of their own in mind. */}}
+{{- $login = hasPrefix "ETCDCTL_" .name | ternary dict $login }}
 {{- end -}}
 metadata:
   labels: {{- merge dict $labels .Values.podLabels | toYaml | nindent 4 }}
@@ -54,6 +58,9 @@ spec:
         {{- range $name, $value := $variables }}
         - name: {{ $name }}
           value: {{ quote $value }}
+        {{- end }}
+        {{- range $name, $source := $login }}
+        - {{ merge (dict "name" $name) $source | toJson }}
         {{- end }}
         {{- with .Values.extraEnvVars }}
         {{- toYaml . | nindent 8 }}

@@ -1,27 +1,7 @@
 {{/* Each Secret that the node reads: its folder below /etc/paxos, its name, and the variables that name its keys. */}}
 {{- define "paxos.secrets" -}}
-{{- with .Values.auth.rbac }}
-root:
-  name: {{ empty .rootPassword | ternary .existingSecret (include "paxos.fullname" $) | quote }}
-  files: {PAXOS_INITIAL_ROOT_PASSWORD_FILE: {{ quote .existingSecretPasswordKey }}}
-{{- end }}
-{{- with .Values.auth.client }}
-client:
-  name: {{ quote .existingSecret }}
-  files:
-    ETCD_CERT_FILE: {{ quote .certFilename }}
-    ETCD_KEY_FILE: {{ quote .certKeyFilename }}
-    {{- if .enableAuthentication }}
-    ETCD_TRUSTED_CA_FILE: {{ .caFilename | default "ca.crt" | quote }}
-    {{- end }}
-{{- end }}
-{{- with .Values.auth.peer }}
-peer:
-  name: {{ quote .existingSecret }}
-  files:
-    ETCD_PEER_CERT_FILE: {{ quote .certFilename }}
-    ETCD_PEER_KEY_FILE: {{ quote .certKeyFilename }}
-    ETCD_PEER_TRUSTED_CA_FILE: {{ .caFilename | default "ca.crt" | quote }}
+{{- range $folder, $secret := .access.secrets }}
+{{ $folder }}: {{ toJson $secret }}
 {{- end }}
 {{- with .Values.archive }}
 archive-credentials: {name: {{ quote .credentialsSecret }}, files: {PAXOS_ARCHIVE_CREDENTIALS: ""}}
@@ -41,8 +21,8 @@ source-certificate: {name: {{ quote .certificateSecret }}, files: {PAXOS_REPLICA
 {{- define "paxos.variables" -}}
 {{- $name := include "paxos.fullname" . }}
 {{- $domain := include "paxos.domain" . }}
-{{- $client := include "paxos.scheme" .Values.auth.client }}
-{{- $peer := include "paxos.scheme" .Values.auth.peer }}
+{{- $client := include "paxos.scheme" .access.secrets.client }}
+{{- $peer := include "paxos.scheme" .access.secrets.peer }}
 {{- $members := list }}
 {{- range until (int .Values.replicaCount) }}
 {{- $members = append $members (printf "%s-%d=%s://%s-%d.%s:2380" $name . $peer $name . $domain) }}
@@ -55,12 +35,12 @@ ETCD_LISTEN_PEER_URLS: {{ $peer }}://0.0.0.0:2380
 ETCD_LISTEN_CLIENT_URLS: {{ $client }}://0.0.0.0:{{ .Values.service.port }}
 ETCD_LISTEN_METRICS_URLS: http://0.0.0.0:2381
 ETCD_ADVERTISE_CLIENT_URLS: {{ $client }}://$(ETCD_NAME).{{ $domain }}:{{ .Values.service.port }}
-{{- if .Values.auth.peer.secureTransport }}
+{{- if .access.secrets.peer }}
 # A member is known by the name in the members' certificate. Its address would need reverse DNS, which lags behind a new pod.
 ETCD_PEER_CERT_ALLOWED_HOSTNAME: {{ $name }}-0.{{ $domain }}
 ETCD_PEER_SKIP_CLIENT_SAN_VERIFICATION: true
 {{- end }}
-ETCD_CLIENT_CERT_AUTH: {{ .Values.auth.client.enableAuthentication }}
+ETCD_CLIENT_CERT_AUTH: {{ .access.needsCertificate }}
 ETCD_AUTO_COMPACTION_MODE: {{ quote .Values.autoCompactionMode }}
 ETCD_AUTO_COMPACTION_RETENTION: {{ toJson .Values.autoCompactionRetention | trimAll "\"" | quote }}
 ETCD_LOG_LEVEL: {{ .Values.logLevel }}
@@ -89,6 +69,24 @@ PAXOS_REPLICA_USER: {{ quote .user }}
 {{- range $variable, $key := $secret.files }}
 {{ $variable }}: /etc/paxos/{{ $folder }}/{{ $key }}
 {{- end }}
+{{- end }}
+{{- end }}
+{{- end -}}
+
+{{/* The variables with which etcdctl in a pod logs in. Because they name an endpoint, it sends the password to no other. */}}
+{{- define "paxos.login" -}}
+ETCDCTL_ENDPOINTS:
+  value: localhost:{{ .Values.service.port }}
+{{- $replica := .Values.replicaOf }}
+{{- if and $replica.endpoints $replica.passwordSecret }}
+ETCDCTL_USER: {value: {{ quote $replica.user }}}
+ETCDCTL_PASSWORD:
+  valueFrom: {secretKeyRef: {name: {{ quote $replica.passwordSecret }}, key: {{ quote $replica.passwordKey }}}}
+{{- else if .access.secrets.root }}
+{{- with .access.secrets.root }}
+ETCDCTL_USER: {value: root}
+ETCDCTL_PASSWORD:
+  valueFrom: {secretKeyRef: {name: {{ quote .name }}, key: {{ quote .files.PAXOS_INITIAL_ROOT_PASSWORD_FILE }}}}
 {{- end }}
 {{- end }}
 {{- end -}}

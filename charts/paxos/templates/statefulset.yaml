@@ -1,7 +1,18 @@
+{{- include "paxos.decide" . }}
 {{- include "paxos.checkValues" . }}
+{{- include "paxos.checkAccessValues" . }}
 {{- include "paxos.checkExisting" . }}
+{{- include "paxos.checkClosed" . }}
+{{- include "paxos.checkBlind" . }}
 {{- include "paxos.checkRestart" . }}
 {{- $labels := merge (include "paxos.fixedLabels" . | fromYaml) (include "paxos.selector" . | fromYaml) }}
+{{- if and .record.isBlind .access.generated.peer }}
+# Helm could not look at the cluster, so it has generated no Secret. The pods wait until you have run this once:
+{{- range $secret, $_ := .access.generated }}
+{{- include "paxos.commands" (list $ $secret) | replace "\n" "\n#" }}
+{{- end }}
+# An open release, as those of 0.8.0 are by default, cannot take this StatefulSet. It stays as it is with insecure=true.
+{{- end }}
 apiVersion: apps/v1
 kind: StatefulSet
 metadata:
@@ -9,6 +20,7 @@ metadata:
   {{- include "paxos.metadata" . | nindent 2 }}
   annotations:
     paxos.dev/pod-hash: {{ include "paxos.pod" . | sha256sum | quote }}
+    paxos.dev/admits: {{ toJson .access.founded | quote }}
 spec:
   replicas: {{ .Values.replicaCount }}
   serviceName: {{ include "paxos.fullname" . }}-headless
