@@ -6,6 +6,7 @@ readonly OF_RELEASES=(.Tests.Released.)
 readonly WITH_BROWSER_OR_S3=(.Tests.Observability.Pages. .SeaweedStoreTests. .MinioStoreTests.)
 readonly OF_ETCD_API=(.Tests.{Differential,Transcripts,Clients,Commands}.)
 readonly KUBERNETES_STORY=(.WholeClusterTests.)
+readonly OF_STRANGERS=(.Tests.Strangers.)
 
 any_of() {
   echo "($(printf 'FullyQualifiedName~%s\n' "$@" | paste -sd '|'))"
@@ -39,6 +40,7 @@ start_core() {
   ! has_tier core swarm || start swarm-engine tests/swarm/engine.sh
   ! has_tier core node || start_tests released Paxos.Node.Tests "Area=node&$(any_of "${OF_RELEASES[@]}")"
   ! has_tier core kubernetes || start_on_hosts story "$(any_of "${KUBERNETES_STORY[@]}")"
+  ! has_tier core kubernetes || start_tests strangers Paxos.Operator.Tests "$(any_of "${OF_STRANGERS[@]}")"
   ! has_tier core etcd || start_tests api Paxos.Etcd.Tests "$(any_of "${OF_ETCD_API[@]}")"
 }
 
@@ -90,7 +92,7 @@ test_etcd_and_control_plane() {
     start alerts tests/applications/alerts.sh
     # Each of these has a control plane, which takes a core.
     run control-plane tests/applications/control-plane.sh
-    start_tests kubernetes Paxos.Operator.Tests Area=kubernetes
+    start_tests kubernetes Paxos.Operator.Tests "Area=kubernetes&$(none_of "${OF_STRANGERS[@]}")"
     finish kubernetes-Paxos.Operator.Tests
     start_tests kubernetes Paxos.Operator.Runtime.Tests Area=kubernetes
   fi

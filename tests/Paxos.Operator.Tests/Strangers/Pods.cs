@@ -1,0 +1,129 @@
+using System.Text;
+using System.Text.Json.Nodes;
+using System.Text.RegularExpressions;
+using k8s;
+using k8s.Models;
+using Paxos.ControlPlane.Client;
+using Paxos.Operator.Api.Certificates;
+using Paxos.Operator.Planning.Objects;
+using Paxos.Operator.Tests.Planning;
+
+namespace Paxos.Operator.Tests.Strangers;
+
+/// <summary>The hosts of deployments on Kubernetes: what a kubelet makes of their pods and Secrets.</summary>
+internal static partial class Pods
+{
+    private const string Namespace = "prod";
+
+    // The operator serves its port while it waits for this.
+    private const string Kubeconfig = """
+        {clusters: [{name: a, cluster: {server: "http://127.0.0.1:6443"}}], contexts: [{name: a, context: {cluster: a}}], current-context: a}
+        """;
+
+    /// <summary>The pods and Secrets that the operator's planner gives a new cluster.</summary>
+    public static IReadOnlyList<HostSetup> OfResource(string text)
+    {
+        const int PassesMax = 8;
+        var simulation = new SimulatedCluster { Cluster = SimulatedCluster.Stored(Api.Samples.Valid(text)), Now = DateTimeOffset.UtcNow };
+        var issuer = CertificateAuthority.Create("issuer", Validity.From(simulation.Now, TimeSpan.FromDays(30)));
+        for (var pass = 0; pass < PassesMax; pass++)
+        {
+            foreach (var action in simulation.PlanAndReport().Actions)
+            {
+                simulation.Execute(action);
+            }
+
+            simulation.Objects.OfType<CertManagerCertificate>().ToList().ForEach(request => Issue(simulation, issuer, request.Spec!));
+        }
+
+        return Of(simulation.Objects.OfType<V1StatefulSet>(), simulation.Secrets.All.Values.Select(stored => stored.Secret));
+    }
+
+    /// <summary>The pods of a chart, with the Secrets that it generates in an empty namespace.</summary>
+    /// <param name="options">Those of helm, such as values.</param>
+    public static async Task<IReadOnlyList<HostSetup>> OfChartAsync(Site site, string chart, params IEnumerable<string> options)
+    {
+        await using var server = await EmptyApiServer.StartAsync(Path.Combine(site.Folder, "kubeconfig"));
+        return OfManifest(await Tool.Find("helm", site.Folder).RunAsync(
+            ["template", "store", Path.Combine(Repository.Root, chart), "--namespace", Namespace, "--dry-run=server", .. options]));
+    }
+
+    /// <summary>The pods of StatefulSets, and one of each Deployment.</summary>
+    public static IReadOnlyList<HostSetup> OfManifest(string text)
+    {
+        var objects = YamlJson.Read(text).ToLookup(one => (string?)one["kind"], one => one.ToJsonString());
+        var secrets = objects["Secret"].Select(json => KubernetesJson.Deserialize<V1Secret>(json)).ToList();
+        var operators = from json in objects["Deployment"]
+                        let setup = Of("operator-0", KubernetesJson.Deserialize<V1Deployment>(json).Spec.Template.Spec, secrets)
+                        select setup with { Files = new Dictionary<string, string>(setup.Files) { [".kube/config"] = Kubeconfig } };
+        return [.. Of(objects["StatefulSet"].Select(json => KubernetesJson.Deserialize<V1StatefulSet>(json)), secrets), .. operators];
+    }
+
+    /// <summary>A pod by itself.</summary>
+    public static HostSetup OfPod(JsonObject pod) => Of("pod-0", KubernetesJson.Deserialize<V1Pod>(pod.ToJsonString()).Spec, []);
+
+    private static List<HostSetup> Of(IEnumerable<V1StatefulSet> workloads, IEnumerable<V1Secret> secrets) =>
+    [
+        .. from workload in workloads
+           from ordinal in Enumerable.Range(workload.Spec.Ordinals?.Start ?? 0, workload.Spec.Replicas ?? 1)
+           let pod = $"{workload.Name()}-{ordinal}"
+           let name = $"{pod}.{workload.Spec.ServiceName}"
+           select Of(pod, workload.Spec.Template.Spec, [.. secrets]) with
+           {
+               Aliases = [name, $"{name}.{Namespace}.svc", $"{name}.{Namespace}.svc.cluster.local"],
+           },
+    ];
+
+    private static HostSetup Of(string name, V1PodSpec pod, List<V1Secret> secrets)
+    {
+        var container = Assert.Single(pod.Containers);
+        var variables = new Dictionary<string, string>();
+        foreach (var variable in container.Env ?? [])
+        {
+            variables[variable.Name] = variable.ValueFrom switch
+            {
+                null => Expand(variable.Value),
+                { FieldRef.FieldPath: "metadata.name" } => name,
+                { FieldRef.FieldPath: "metadata.namespace" } => Namespace,
+                { FieldRef.FieldPath: "metadata.labels['apps.kubernetes.io/pod-index']" } => name.Split('-')[^1],
+                { SecretKeyRef: { } source } => Read(source.Name).GetValueOrDefault(source.Key, ""),
+                _ => throw new InvalidOperationException($"The source of {variable.Name} in {name} is unknown to this test."),
+            };
+        }
+
+        var files = from mount in container.VolumeMounts ?? []
+                    join volume in pod.Volumes on mount.Name equals volume.Name
+                    from source in volume.Projected?.Sources.Select(one => one.Secret)
+                        ?? (volume.Secret is { } whole ? [new() { Name = whole.SecretName, Items = whole.Items }] : [])
+                    from value in Read(source.Name)
+                    from path in source.Items?.Where(item => item.Key == value.Key).Select(item => item.Path) ?? [value.Key]
+                    select KeyValuePair.Create($"{mount.MountPath}/{path}", value.Value);
+
+        // Each image's entry point has the image's name.
+        var program = container.Command ?? [container.Image.Split(':')[0].Split('/')[^1]];
+        return new(name, [.. program.Concat(container.Args ?? []).Select(Expand)]) { Variables = variables, Files = files.ToDictionary() };
+
+        string Expand(string text) => Reference().Replace(text, match => variables.GetValueOrDefault(match.Groups[1].Value, match.Value));
+
+        // The owner's own Secrets, such as a bucket's login, are missing. A node that needs one fails to start.
+        Dictionary<string, string> Read(string secret) =>
+            secrets.Find(one => one.Name() == secret)?.Data.ToDictionary(pair => pair.Key, pair => Encoding.UTF8.GetString(pair.Value)) ?? [];
+    }
+
+    // As cert-manager does.
+    private static void Issue(SimulatedCluster simulation, CertificateAuthority issuer, JsonObject request)
+    {
+        var usages = Texts("usages").Contains("client auth") ? CertificateUsages.Both : CertificateUsages.Server;
+        var profile = new CertificateProfile((string)request["commonName"]!, usages) { Uris = Texts("uris"), Hosts = Texts("dnsNames") };
+        if ((string)request["secretName"]! is var name && !simulation.Secrets.All.ContainsKey(name))
+        {
+            var pair = issuer.Issue(profile, issuer.Facts.Validity);
+            simulation.Secrets.Give(name, ("tls.crt", pair.Certificate), ("tls.key", pair.Key), ("ca.crt", issuer.Certificate));
+        }
+
+        string[] Texts(string field) => [.. request[field]?.AsArray().GetValues<string>() ?? []];
+    }
+
+    [GeneratedRegex(@"\$\((\w+)\)")]
+    private static partial Regex Reference();
+}
