@@ -102,6 +102,8 @@ public static class NextSteps
         [Reasons.NotServing] = $"Follow the condition's message. To list the pods: kubectl get pods {Selector} -o wide.",
         [Reasons.ActionFailed] = "Remove the obstacle, such as a quota (kubectl get resourcequota -n {namespace}) or an object with the "
             + "same name that belongs to somebody else. The operator tries again automatically.",
+        [Reasons.SecurityRefused] = "Correct spec.tls or spec.auth, or set spec.insecure: true. Nothing is changed until then.",
+        [Reasons.ExposureHeld] = "Enable TLS and users, or set spec.insecure: true.",
         [Reasons.SecretsForbidden] = "Install the operator's chart with secrets: true. Nothing is changed until then.",
         [Reasons.SecretUnusable] = "Correct the Secret that the message names: kubectl get secrets -n {namespace}. The operator reads it "
             + "again automatically, and nodes keep their current credentials until then.",
@@ -114,6 +116,9 @@ public static class NextSteps
             + $"spec.paused is true or a node does not load its files: kubectl get pods {Selector}.",
         [Reasons.TlsMoving] = $"Bring up the nodes that the TLS migration waits for: kubectl get pods {Selector} -L paxos.dev/tls.",
         [Reasons.UsersPending] = OpenClientPort,
+        [Reasons.UsersUnlisted] = $"List those users in spec.auth.users, with ensure: Absent to delete them: {Edit}.",
+        [Reasons.ConsentMissing] = "Ask the owner of that namespace to set the label that the message names.",
+        [Reasons.TeamSecretBlocked] = "Remove the obstacle that the message names. The operator tries again automatically.",
         [Reasons.QuotasPending] = OpenClientPort,
         [Reasons.SpecPaused] = $"Set spec.paused to false when your work is done: {Edit}.",
         [Reasons.SpecRefused] = $"Correct the spec: {Edit}. Nothing is changed until then.",
