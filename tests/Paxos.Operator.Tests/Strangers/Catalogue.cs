@@ -187,6 +187,7 @@ internal sealed partial class Catalogue
     private static partial Regex NamedFile();
 
     // These mean documented.yaml, compose.yaml, the deb's settings and the operator's chart.
-    [GeneratedRegex(@"^(\./run\.sh swarm|docker compose up [-\w ]*|systemctl enable --now paxos-node|helm install \S+ paxos/paxos-operator .*)$")]
+    [GeneratedRegex(
+        @"^(\./run\.sh swarm|docker compose up [-\w ]*|systemctl enable --now paxos-node|helm install \S+ paxos/paxos-operator .*)$")]
     private static partial Regex DefaultFile();
 }

@@ -14,7 +14,8 @@ internal static partial class Containers
     {
         var (resource, stack) = (Path.Combine(site.Folder, "cluster.yaml"), Path.Combine(site.Folder, "stack.yml"));
         await File.WriteAllTextAsync(resource, text);
-        var (exitCode, said) = await Shell.TryAsync("sh", "-c", """ "$0" swarm generate -f "$1" > "$2" """, IsolatedHost.Paxosctl, resource, stack);
+        var (exitCode, said) = await Shell.TryAsync(
+            "sh", "-c", """ "$0" swarm generate -f "$1" > "$2" """, IsolatedHost.Paxosctl, resource, stack);
         if (exitCode == 2 && said.Contains(" for Swarm", StringComparison.Ordinal))
         {
             return [];
@@ -38,7 +39,8 @@ internal static partial class Containers
     public static HostSetup OfRun(IReadOnlyList<string> words)
     {
         var image = words.ToList().FindIndex(word => word.StartsWith("paxos-", StringComparison.Ordinal) && word.Contains(':'));
-        var options = words.Take(image).Where(word => word is not ("--detach" or "--rm")).Chunk(2).ToLookup(pair => pair[0], pair => pair[1]);
+        var options = words.Take(image).Where(word => word is not ("--detach" or "--rm")).Chunk(2)
+            .ToLookup(pair => pair[0], pair => pair[1]);
         Assert.Subset(new HashSet<string> { "--name", "--publish", "--env" }, options.Select(option => option.Key).ToHashSet());
         return new("container", CommandOf(words[image], [.. words.Skip(image + 1)]))
         {
@@ -49,7 +51,9 @@ internal static partial class Containers
 
     private static HostSetup? Of(string name, JsonNode service, Func<string, string> readSecret)
     {
-        var command = Words("entrypoint") is [_, ..] entry ? [.. entry, .. Words("command")] : CommandOf((string)Field("image")!, Words("command"));
+        var command = Words("entrypoint") is [_, ..] entry
+            ? [.. entry, .. Words("command")]
+            : CommandOf((string)Field("image")!, Words("command"));
         if (command[0] is "etcdctl" or "paxosctl")
         {
             return null;

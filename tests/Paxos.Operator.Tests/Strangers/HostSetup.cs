@@ -44,7 +44,7 @@ internal sealed partial record HostSetup(string Name, IReadOnlyList<string> Comm
     /// <summary>Leaves out what names a bucket or a backup. There is none here, and they open no port.</summary>
     public HostSetup WithoutBackups() => this with
     {
-        Command = [.. Command.Where((word, index) => !IsOfBackups(word) && !(index > 0 && word[0] != '-' && IsOfBackups(Command[index - 1])))],
+        Command = [.. Command.Where((word, index) => !IsOfBackups(word.StartsWith('-') || index == 0 ? word : Command[index - 1]))],
         Variables = Variables.Where(variable => !IsOfBackups(variable.Key)).ToDictionary(),
     };
 

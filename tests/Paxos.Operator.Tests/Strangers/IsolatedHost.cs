@@ -62,8 +62,8 @@ internal sealed class IsolatedHost : IAsyncDisposable
     public static async Task<IsolatedHost> MakeAsync(string mountPoint)
     {
         string[] folders = ["/usr", "/bin", "/lib", "/lib64", "/etc/ssl", DotnetRoot, .. Programs.Values.Select(Path.GetDirectoryName)!];
-        string[] arguments =
-            ["--net", "--mount", "--pid", "--fork", "bash", "-ec", Script, "host", mountPoint, .. folders.Distinct().Where(Directory.Exists)];
+        var present = folders.Distinct().Where(Directory.Exists);
+        string[] arguments = ["--net", "--mount", "--pid", "--fork", "bash", "-ec", Script, "host", mountPoint, .. present];
         var keeper = Process.Start(
             new ProcessStartInfo("unshare", arguments) { RedirectStandardInput = true, RedirectStandardOutput = true })!;
         var id = await keeper.StandardOutput.ReadLineAsync() ?? throw new InvalidOperationException("No namespaces. They need root.");

@@ -11,8 +11,8 @@ internal sealed class Owner(Site site)
     private const string Key = $"{Prefix}/key";
 
     /// <summary>Null if nothing that was deployed serves applications.</summary>
-    private readonly SiteHost? client = site.Hosts.FirstOrDefault(
-        one => one.Setup.Command[0] != "paxos-operator" && one.Setup.Setting("role")?.Contains("client", StringComparison.Ordinal) != false);
+    private readonly SiteHost? client = site.Hosts.FirstOrDefault(one => one.Setup.Command[0] != "paxos-operator"
+        && one.Setup.Setting("role")?.Contains("client", StringComparison.Ordinal) != false);
 
     /// <summary>Puts the key, and gives its prefix a quota, which gets into metrics, status and audit.</summary>
     public async Task WriteAsync()
@@ -70,7 +70,9 @@ internal sealed class Owner(Site site)
     {
         (int ExitCode, string Output, string Error) last = default;
         await site.UntilAsync(
-            "the owner is served", async () => (last = await client!.Host.RunAsync(["paxosctl", .. arguments])).ExitCode == 0, () => last.Error);
+            "the owner is served",
+            async () => (last = await client!.Host.RunAsync(["paxosctl", .. arguments])).ExitCode == 0,
+            () => last.Error);
         return last.Output;
     }
 }

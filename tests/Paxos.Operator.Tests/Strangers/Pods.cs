@@ -17,7 +17,9 @@ internal static partial class Pods
 
     // The operator serves its port while it waits for this.
     private const string Kubeconfig = """
-        {clusters: [{name: a, cluster: {server: "http://127.0.0.1:6443"}}], contexts: [{name: a, context: {cluster: a}}], current-context: a}
+        clusters: [{name: absent, cluster: {server: "http://127.0.0.1:6443"}}]
+        contexts: [{name: absent, context: {cluster: absent}}]
+        current-context: absent
         """;
 
     /// <summary>The pods and Secrets that the operator's planner gives a new cluster.</summary>
@@ -106,8 +108,8 @@ internal static partial class Pods
         string Expand(string text) => Reference().Replace(text, match => variables.GetValueOrDefault(match.Groups[1].Value, match.Value));
 
         // The owner's own Secrets, such as a bucket's login, are missing. A node that needs one fails to start.
-        Dictionary<string, string> Read(string secret) =>
-            secrets.Find(one => one.Name() == secret)?.Data.ToDictionary(pair => pair.Key, pair => Encoding.UTF8.GetString(pair.Value)) ?? [];
+        Dictionary<string, string> Read(string secret) => secrets.Find(one => one.Name() == secret)?.Data
+            .ToDictionary(pair => pair.Key, pair => Encoding.UTF8.GetString(pair.Value)) ?? [];
     }
 
     // As cert-manager does.

@@ -6,7 +6,7 @@ using Paxos.Node.Observability.Pages;
 
 namespace Paxos.Operator.Tests.Strangers;
 
-/// <summary>What a stranger asks for. The methods come from the protos and the pages from the node's table, so new ones are tried too.</summary>
+/// <summary>What a stranger asks for. Methods come from the protos and pages from the node's table, so new ones are tried too.</summary>
 internal static partial class Requests
 {
     // In base64: the whole range of keys, and the key "x".

@@ -4,7 +4,7 @@ namespace Paxos.Operator.Tests.Strangers;
 
 internal sealed record SiteHost(HostSetup Setup, string Address, IsolatedHost Host);
 
-/// <summary>The hosts of one deployment, and a stranger's. Its network has no route to this machine or beyond, and enforces no policy.</summary>
+/// <summary>The hosts of one deployment, and a stranger's. Its network has no route out, and enforces no policy.</summary>
 internal sealed class Site : IAsyncDisposable
 {
     public const string StrangersAddress = "10.0.9.9";
@@ -20,7 +20,8 @@ internal sealed class Site : IAsyncDisposable
     /// <summary>It also has the bridge.</summary>
     public IsolatedHost Strangers { get; private set; } = null!;
 
-    public string Logs => string.Concat(hosts.Select(one => $"\n{one.Setup.Name}:\n{one.Host.Log[^Math.Min(one.Host.Log.Length, 1500)..]}"));
+    public string Logs =>
+        string.Concat(hosts.Select(one => $"\n{one.Setup.Name}:\n{one.Host.Log[^Math.Min(one.Host.Log.Length, 1500)..]}"));
 
     /// <summary>Makes a host that has no network yet.</summary>
     public async Task<IsolatedHost> MakeHostAsync()

@@ -80,7 +80,8 @@ internal sealed class Stranger(Site site) : IDisposable
         // It names root and every role, and nobody has signed it.
         var cluster = site.Hosts[0].Setup.Setting("cluster-name") ?? "paxos";
         var profile = CertificateProfile.Node(cluster, "*", "operator", "proposer", "acceptor", "learner", "client");
-        profile = profile with { CommonName = "root", Hosts = [.. site.Hosts.SelectMany(host => host.Setup.Aliases), Site.StrangersAddress] };
+        var names = site.Hosts.SelectMany(host => host.Setup.Aliases);
+        profile = profile with { CommonName = "root", Hosts = [.. names, Site.StrangersAddress] };
         forged = CertificateAuthority.SelfSign(profile, Validity.From(DateTimeOffset.UtcNow, TimeSpan.FromDays(1))).Load();
         (string Scheme, X509Certificate2? Certificate)[] ways = [("http", null), ("https", null), ("https", forged)];
         foreach (var (host, port, isLoopback) in FindPorts().Where(one => !skips(one.Host.Setup, one.Port)))
@@ -148,8 +149,8 @@ internal sealed class Stranger(Site site) : IDisposable
         var guest = site.Strangers;
         guest.Start(
         [
-            "paxos-node", "--name", "guest", "--role", "learner", "--data", "guest", "--listen-address", Site.StrangersAddress, "--insecure",
-            "--acceptors", string.Join(',', members.Select(member => $"{member.Key}={member.Value}")),
+            "paxos-node", "--name", "guest", "--role", "learner", "--data", "guest", "--listen-address", Site.StrangersAddress,
+            "--insecure", "--acceptors", string.Join(',', members.Select(member => $"{member.Key}={member.Value}")),
         ]);
         var hasValue = false;
         await site.UntilAsync(
