@@ -13,7 +13,7 @@ internal static class StackDefaults
 {
     /// <summary>Returns the resource with what it leaves out, and what was recorded before; that is null for a new stack.</summary>
     /// <param name="known">Null if no store is known.</param>
-    /// <exception cref="CommandFailure">The resource would open a closed stack without saying so, or what the stack has is unknown.</exception>
+    /// <exception cref="CommandFailure">The resource would open the stack without saying so, or what that has is unknown.</exception>
     public static (PaxosCluster Cluster, SecurityRecord? Former) Apply(PaxosCluster cluster, StackObservation observed, StackRecord? known)
     {
         var isNew = known is null && observed.FindVolume(cluster.Metadata.Name) is null;
@@ -44,7 +44,7 @@ internal static class StackDefaults
 
     private static SecurityRecord Infer(IReadOnlyList<StackService> services)
     {
-        var record = SecurityRecord.Of(services.Any(it => it.Tls != TlsStage.Off), services.Any(it => it.HasUsers));
+        var record = StackMarks.Implied(services.Any(it => it.Tls != TlsStage.Off), services.Any(it => it.HasUsers));
         return services.Any(it => it.Tls is TlsStage.Moving or TlsStage.Optional)
             ? record with { Tls = record.Tls with { Clients = ClientTls.Optional } }
             : record;

@@ -86,6 +86,8 @@ public sealed class ClosedClusterTests
         var simulation = Found("0.8.0", lines);
         simulation.Cluster = simulation.Cluster with { Status = simulation.Cluster.Status with { Security = null, Defaults = null } };
         simulation.Objects.OfType<V1PersistentVolumeClaim>().ToList().ForEach(it => it.Metadata.Annotations.Remove(SecurityRecord.Mark));
+        var roles = simulation.Access!.Roles.Where(role => role.Key != AccessRecord.Role).ToDictionary();
+        simulation.Access = simulation.Access with { Roles = roles };
         if (isRecreated)
         {
             Recreate(simulation);
@@ -122,6 +124,17 @@ public sealed class ClosedClusterTests
         Assert.Equal("plaintext", RunWith(simulation, "0.9.0", "insecure: true\ntls: {source: None}"));
         Assert.Equal("TLS", RunWith(simulation, "0.9.0", $"{Optional}\n{Team}"));
         Assert.Equal("closed: app team", RunWith(simulation, "0.9.0", Both));
+    }
+
+    [Fact]
+    public void A_cluster_that_was_closed_in_steps_keeps_its_users_when_the_section_is_lost()
+    {
+        var simulation = Found("0.8.0", "tls: {source: Operator}");
+        RunWith(simulation, "0.8.0", Team);
+        RunWith(simulation, "0.8.0", Both);
+
+        Assert.Equal("closed: team", RunWith(simulation, "0.8.0", ""));
+        simulation.Expect("Advice", "True", "spec.auth is left out");
     }
 
     [Fact]
@@ -189,8 +202,8 @@ public sealed class ClosedClusterTests
     {
         const string Small = "acceptors: {replicas: 1, storage: {size: 1Gi}}\nproposers: {replicas: 1}\nlearners: {replicas: 1}";
         var clients = lines.Contains("clients: {", StringComparison.Ordinal) ? "" : "clients: {replicas: 1}";
-        var cluster = Api.Samples.Valid(Api.Samples.With($"{Small}\n{clients}\n{lines}"));
-        return SimulatedCluster.Stored(cluster with { Spec = cluster.Spec with { Version = version } });
+        var text = Api.Samples.With($"{Small}\n{clients}\n{lines}").Replace("0.1.0", version, StringComparison.Ordinal);
+        return SimulatedCluster.Stored(Api.Samples.Valid(text));
     }
 
     private static SimulatedCluster Start(string version, string lines) => new()
