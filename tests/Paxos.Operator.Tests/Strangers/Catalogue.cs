@@ -51,8 +51,7 @@ internal sealed partial class Catalogue
             .Select(path => Path.GetRelativePath(Repository.Root, path))
             .Where(path => !path.Contains("/node_modules/", StringComparison.Ordinal));
 
-    private void Add(string name, Func<IReadOnlyList<HostSetup>> setUp, bool followsEtcd = false) =>
-        found[name] = new(_ => Task.FromResult(setUp()), followsEtcd);
+    private void Add(string name, Func<IReadOnlyList<HostSetup>> setUp) => found[name] = new(_ => Task.FromResult(setUp()));
 
     private void AddUnknown(string name) =>
         Add(name, () => throw new InvalidOperationException($"This may start a store. Tell {nameof(Catalogue)} how, or why it does not."));
@@ -68,9 +67,9 @@ internal sealed partial class Catalogue
         }
         else if (kinds is ["Pod"])
         {
-            Add($"{name} as a static pod", () => Machines.WithOtherMembers(Pods.OfPod(objects[0])), followsEtcd: true);
+            Add($"{name} as a static pod", () => Machines.OfStaticPod(objects[0]));
         }
-        else if (kinds.Contains("Deployment") || kinds.Contains("StatefulSet"))
+        else if (kinds.Exists(kind => kind is "Deployment" or "StatefulSet" or "Job"))
         {
             Add(name, () => Pods.OfManifest(text));
         }

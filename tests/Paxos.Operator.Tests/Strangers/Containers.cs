@@ -54,12 +54,13 @@ internal static partial class Containers
         var command = Words("entrypoint") is [_, ..] entry
             ? [.. entry, .. Words("command")]
             : CommandOf((string)Field("image")!, Words("command"));
-        if (command[0] is "etcdctl" or "paxosctl")
+        var setup = new HostSetup(name, command);
+        if (setup.IsClient)
         {
             return null;
         }
 
-        return new(name, command)
+        return setup with
         {
             Variables = Field("environment")!.AsObject().ToDictionary(variable => variable.Key, variable => variable.Value!.ToString()),
             Files = List("secrets").ToDictionary(secret => $"/run/secrets/{secret["target"]}", secret => readSecret($"{secret["source"]}")),

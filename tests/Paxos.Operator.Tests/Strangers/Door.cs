@@ -2,6 +2,7 @@ using System.Net;
 using System.Net.Sockets;
 using System.Security.Cryptography.X509Certificates;
 using System.Text;
+using Paxos.Node.ClientApi.Guarding;
 
 namespace Paxos.Operator.Tests.Strangers;
 
@@ -64,7 +65,7 @@ internal sealed class Door : IDisposable
             Content = content,
             Version = Version,
             VersionPolicy = HttpVersionPolicy.RequestVersionExact,
-            Headers = { { Node.Observability.Pages.ClusterEndpoints.PageHeader, "1" } },
+            Headers = { { SiteGuard.PageHeader, "1" } },
         };
         try
         {

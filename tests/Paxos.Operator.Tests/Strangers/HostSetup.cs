@@ -20,6 +20,9 @@ internal sealed partial record HostSetup(string Name, IReadOnlyList<string> Comm
     /// <summary>The ports that an engine publishes beyond loopback; null if the network reaches all.</summary>
     public IReadOnlyList<int>? Published { get; init; }
 
+    /// <summary>Whether it only calls a store.</summary>
+    public bool IsClient => Command is ["etcdctl" or "paxosctl", ..] and not [_, "local", ..];
+
     public bool HasEtcdsFlags => Command.Take(2).Any(word => word == "etcd");
 
     /// <summary>The value of an option or its variable; "true" for a switch, and null if it is not given.</summary>

@@ -45,7 +45,7 @@ internal sealed class Owner(Site site)
         var host = setup.Setting("listen-address") is null or "0.0.0.0" or "::" ? "127.0.0.1" : setup.Setting("listen-address");
         var port = setup.Setting("client-ports")?.Split(',')[0] ?? (setup.HasEtcdsFlags ? "2379" : "6001");
         List<string> options = ["--endpoints", url ?? $"{host}:{port}"];
-        if (setup.Setting("cert-file") is not null)
+        if ((setup.Setting("cert-file") ?? setup.Setting("tls-folder")) is not null)
         {
             options.Add("--insecure-skip-tls-verify");
         }
@@ -68,7 +68,7 @@ internal sealed class Owner(Site site)
     // The store may not serve yet.
     private async Task<string> RunAsync(params string[] arguments)
     {
-        (int ExitCode, string Output, string Error) last = default;
+        (int ExitCode, string Output, string Error) last = (0, "", "");
         await site.UntilAsync(
             "the owner is served",
             async () => (last = await client!.Host.RunAsync(["paxosctl", .. arguments])).ExitCode == 0,

@@ -50,15 +50,17 @@ internal static partial class Pods
             ["template", "store", Path.Combine(Repository.Root, chart), "--namespace", Namespace, "--dry-run=server", .. options]));
     }
 
-    /// <summary>The pods of StatefulSets, and one of each Deployment.</summary>
+    /// <summary>The pods of StatefulSets, and one of each Deployment and Job that is no client.</summary>
     public static IReadOnlyList<HostSetup> OfManifest(string text)
     {
         var objects = YamlJson.Read(text).ToLookup(one => (string?)one["kind"], one => one.ToJsonString());
         var secrets = objects["Secret"].Select(json => KubernetesJson.Deserialize<V1Secret>(json)).ToList();
-        var operators = from json in objects["Deployment"]
-                        let setup = Of("operator-0", KubernetesJson.Deserialize<V1Deployment>(json).Spec.Template.Spec, secrets)
-                        select setup with { Files = new Dictionary<string, string>(setup.Files) { [".kube/config"] = Kubeconfig } };
-        return [.. Of(objects["StatefulSet"].Select(json => KubernetesJson.Deserialize<V1StatefulSet>(json)), secrets), .. operators];
+        var templates = objects["Deployment"].Select(json => KubernetesJson.Deserialize<V1Deployment>(json).Spec.Template)
+            .Concat(objects["Job"].Select(json => KubernetesJson.Deserialize<V1Job>(json).Spec.Template));
+        var others = from setup in templates.Select((template, index) => Of($"pod-{index}", template.Spec, secrets))
+                     where !setup.IsClient
+                     select setup with { Files = new Dictionary<string, string>(setup.Files) { [".kube/config"] = Kubeconfig } };
+        return [.. Of(objects["StatefulSet"].Select(json => KubernetesJson.Deserialize<V1StatefulSet>(json)), secrets), .. others];
     }
 
     /// <summary>A pod by itself.</summary>

@@ -84,6 +84,6 @@ public sealed class StrangerTests(ITestOutputHelper output)
 
     // Without users and certificates, etcd serves anybody on its client URLs.
     private static bool IsOpenInEtcd(HostSetup host, int port) =>
-        host.Setting("trusted-ca-file") is null && host.Setting("root-password") is null
+        host.Setting("trusted-ca-file") is null
         && host.Setting("listen-client-urls")?.Split(',').Any(url => new Uri(url).Port == port) == true;
 }
