@@ -231,8 +231,7 @@ public sealed class OneRestoreTests(ITestOutputHelper output) : IDisposable
 
         cluster.StartMissing();
         await cluster.UntilLoggedAsync(cluster["learner1"], "swarm recover");
-        await cluster.UntilAsync("the client node knows the learner", async () =>
-            (await CommandLine.RunAsync("--endpoints", cluster.Clients[0].Endpoint, "nodes")).Output.Contains("learner1"));
+        await cluster.UntilLoggedAsync(cluster.Of("client")[0], "Member learner1 (Learner) joined");
         return cluster;
     }
 
