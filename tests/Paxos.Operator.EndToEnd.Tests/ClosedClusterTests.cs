@@ -63,6 +63,8 @@ public sealed class ClosedClusterTests(ITestOutputHelper output) : RealHostsTest
         Assert.Equal("OK", await old.PutAsync(tls, "before", "app", password));
         await heir.ApplyAsync(Versions, Combined, Block("inheritFrom"));
         await heir.UntilReadyAsync();
+        await old.ApplyAsync(Versions, Combined, Block("orders2-client"));
+        await old.UntilReadyAsync();
 
         output.WriteLine(await heir.SwitchAsync("True", "SwitchoverComplete"));
 
