@@ -142,13 +142,17 @@ internal sealed partial class Catalogue
         {
             Add($"{page}: docker run", () => [Containers.OfRun(options)]);
         }
+        else if (words is [.., "generate", "-f", var resource, "--output-file", var stack] && found.ContainsKey($"{resource} on Swarm"))
+        {
+            found[stack] = found[$"{resource} on Swarm"];
+        }
         else if (!UsesOnlyFiles(page, command))
         {
             AddUnknown($"{page}: {command}");
         }
     }
 
-    // Whether a command deploys a sample, a chart, or its page's resource as it is. Those are all in the list.
+    // Whether a command deploys a sample, a chart, or its page's resource as it is, which are all in the list; or its reader's file.
     private bool UsesOnlyFiles(string page, string command)
     {
         if (command.Contains("--set", StringComparison.Ordinal) || command.Contains("--values", StringComparison.Ordinal))
@@ -158,7 +162,8 @@ internal sealed partial class Catalogue
         }
 
         var file = NamedFile().Match(command).Value;
-        return DefaultFile().IsMatch(command) || (file.Length > 0 && found.Keys.Any(name => IsNameOf(name, file)));
+        var isReadersOwn = command.Contains(" -f FILE", StringComparison.Ordinal);
+        return isReadersOwn || DefaultFile().IsMatch(command) || (file.Length > 0 && found.Keys.Any(name => IsNameOf(name, file)));
 
         bool IsNameOf(string name, string file) => name.Split(' ')[0] == file
             || (!file.Contains('/') && name == $"{page} on Kubernetes")
@@ -175,7 +180,7 @@ internal sealed partial class Catalogue
     private static partial Regex NodeCommand();
 
     [GeneratedRegex(
-        @"run\.sh(?! (stop|status))|local up|swarm (deploy|recover)|docker (run|compose .*up|stack deploy|service create)|podman "
+        @"run\.sh(?! (stop|status))|local up|swarm (deploy|recover|generate .*--output-file)|docker (run|compose .*up|stack deploy|service create)|podman "
         + @"|helm (install|upgrade)|kubectl .*(apply|create -f)|systemctl (enable|start|restart)|^\w+=\S+ .*(paxos-node|etcd) ")]
     private static partial Regex ToolCommand();
 

@@ -79,6 +79,10 @@ internal sealed class Door : IDisposable
         {
             return null;
         }
+        catch (OperationCanceledException silence)
+        {
+            throw new TimeoutException($"{this} neither refuses nor answers {path}.", silence);
+        }
     }
 
     public void Dispose() => client.Dispose();

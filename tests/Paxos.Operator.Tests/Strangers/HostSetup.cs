@@ -51,8 +51,25 @@ internal sealed partial record HostSetup(string Name, IReadOnlyList<string> Comm
         Variables = Variables.Where(variable => !IsOfBackups(variable.Key)).ToDictionary(),
     };
 
+    /// <summary>All that it is given, except names, addresses and sizes. Of a file it has the number of certificates and keys.</summary>
+    public string Describe()
+    {
+        var setup = WithoutBackups();
+        var command = setup.Command.Where((_, index) => index == 0 || setup.Command[index - 1] != "--name");
+        var variables = from variable in setup.Variables
+                        where !Incidental().IsMatch(variable.Key)
+                        orderby variable.Key
+                        let file = Files.GetValueOrDefault(variable.Value)
+                        select file is null ? $"{variable}" : $"{variable.Key} {file.Split("-----BEGIN").Length}";
+        var files = setup.Variables.Count == 0 ? Files.Values : [];
+        return string.Join(' ', [.. command, .. variables, .. files, Published is null ? "all" : string.Join(',', Published)]);
+    }
+
     private static bool IsOfBackups(string word) => BackupSetting().IsMatch(word);
 
-    [GeneratedRegex("^(--|PAXOS_)(archive|restore|begin)", RegexOptions.IgnoreCase)]
+    [GeneratedRegex("^(--|PAXOS_)(archive|restore|begin|at$)", RegexOptions.IgnoreCase)]
     private static partial Regex BackupSetting();
+
+    [GeneratedRegex("^POD_|^PAXOS_(ACCEPTORS|ADVERTISE_.*|CLUSTER_NAME|LOG_FORMAT|.*_MEBIBYTES)$")]
+    private static partial Regex Incidental();
 }

@@ -34,7 +34,7 @@ internal sealed class IsolatedHost : IAsyncDisposable
         ["paxos-node"] = NodeUnderTest.Path,
         ["etcd"] = NodeUnderTest.Path,
         ["paxosctl"] = Paxosctl,
-        ["paxos-operator"] = Path.Combine(AppContext.BaseDirectory, "paxos-operator"),
+        ["paxos-operator"] = Managed("operator/Paxos.Operator", "paxos-operator"),
     };
 
     private readonly Process keeper;
@@ -46,7 +46,7 @@ internal sealed class IsolatedHost : IAsyncDisposable
     /// <summary>The one that was built with the node under test.</summary>
     public static string Paxosctl => Path.GetFullPath("../../paxosctl/paxosctl", NodeUnderTest.Path) is var beside && File.Exists(beside)
         ? beside
-        : Path.Combine(AppContext.BaseDirectory, "paxosctl");
+        : Managed("cli/Paxos.Cli", "paxosctl");
 
     /// <summary>A process in its namespaces.</summary>
     public int Id { get; }
@@ -142,6 +142,10 @@ internal sealed class IsolatedHost : IAsyncDisposable
         started.ForEach(process => process.Dispose());
         keeper.Dispose();
     }
+
+    // Every project has the same folders for its output, such as bin/Release/net10.0.
+    private static string Managed(string project, string name) =>
+        Path.Combine([Repository.Root, project, .. AppContext.BaseDirectory.TrimEnd('/').Split('/')[^3..], name]);
 
     private static void MoveThread(SafeHandle network)
     {

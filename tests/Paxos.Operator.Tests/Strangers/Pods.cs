@@ -3,6 +3,7 @@ using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
 using k8s;
 using k8s.Models;
+using Paxos.ControlPlane;
 using Paxos.ControlPlane.Client;
 using Paxos.Operator.Api.Certificates;
 using Paxos.Operator.Planning.Objects;
@@ -41,11 +42,11 @@ internal static partial class Pods
         return Of(simulation.Objects.OfType<V1StatefulSet>(), simulation.Secrets.All.Values.Select(stored => stored.Secret));
     }
 
-    /// <summary>The pods of a chart, with the Secrets that it generates in an empty namespace.</summary>
+    /// <summary>The pods of a chart, with the Secrets that it generates when an API server has no release of it.</summary>
     /// <param name="options">Those of helm, such as values.</param>
     public static async Task<IReadOnlyList<HostSetup>> OfChartAsync(Site site, string chart, params IEnumerable<string> options)
     {
-        await using var server = await EmptyApiServer.StartAsync(Path.Combine(site.Folder, "kubeconfig"));
+        await (await SharedKubernetes.GetAsync()).WriteKubeconfigAsync(Path.Combine(site.Folder, "kubeconfig"));
         return OfManifest(await Tool.Find("helm", site.Folder).RunAsync(
             ["template", "store", Path.Combine(Repository.Root, chart), "--namespace", Namespace, "--dry-run=server", .. options]));
     }

@@ -12,6 +12,7 @@ internal static partial class Requests
     // In base64: the whole range of keys, and the key "x".
     private const string AllKeys = """ "key": "AA==", "range_end": "AA==" """;
     private const string OwnKey = """ "key": "eA==" """;
+    private const string Leader = $$""" "leader": { {{OwnKey}} } """;
 
     /// <summary>The fields of requests that an open store would refuse if they were empty.</summary>
     private static readonly Dictionary<string, string> Fields = new()
@@ -22,6 +23,14 @@ internal static partial class Requests
         ["KV/DeleteRange"] = OwnKey,
         ["KV/Txn"] = $$""" "success": [{"request_range": { {{AllKeys}} } }] """,
         ["Watch/Watch"] = $$""" "create_request": { {{AllKeys}}, "start_revision": 1 } """,
+        ["Store/Range"] = OwnKey,
+        ["Store/Put"] = OwnKey,
+        ["Store/DeleteRange"] = OwnKey,
+        ["Store/CompareAndSet"] = OwnKey,
+        ["Usage/ListVersions"] = OwnKey,
+        ["Lock/Unlock"] = OwnKey,
+        ["Election/Proclaim"] = Leader,
+        ["Election/Resign"] = Leader,
         ["Cluster/MemberAdd"] = $""" "peerURLs": ["http://{Site.StrangersAddress}:7001"], "isLearner": true """,
         ["Acceptors/ChangeAcceptors"] = """ "names": ["guest"], "dry_run": true """,
         ["Auth/Authenticate"] = """ "name": "root" """,
@@ -31,20 +40,12 @@ internal static partial class Requests
         ["Auth/RoleAdd"] = """ "name": "root" """,
     };
 
-    /// <summary>In this order an open store grants the most: what only reads comes first, and what locks it last.</summary>
-    private static readonly string[] Order =
-        ["KV/Range", "Watch/Watch", "Maintenance/Snapshot", "Rescue/Plan", "Rescue/Export", "KV/Put", "Cluster/MemberAdd"];
-
-    private static readonly string[] Last = ["Auth/UserAdd", "Auth/RoleAdd", "Auth/UserGrantRole", "Auth/AuthEnable"];
-
     public static IReadOnlyList<MethodDescriptor> Methods { get; } =
     [
         .. typeof(Node.Protos.Peer).Assembly.GetTypes()
             .Select(type => type.GetProperty("Descriptor", BindingFlags.Public | BindingFlags.Static)?.GetValue(null))
             .OfType<ServiceDescriptor>()
-            .SelectMany(service => service.Methods)
-            .OrderBy(method => Array.IndexOf(Last, NameOf(method)))
-            .ThenBy(method => (uint)Array.IndexOf(Order, NameOf(method))),
+            .SelectMany(service => service.Methods),
     ];
 
     /// <summary>The JSON gateway shares its rules with gRPC, so one path of each kind shows that it has them.</summary>
@@ -61,6 +62,8 @@ internal static partial class Requests
     public static IEnumerable<string> Pages(string node) =>
         RouteRules.ByPattern.Keys.Select(pattern => OptionalPart().Replace(pattern.Replace("{name}", node, StringComparison.Ordinal), ""))
             .Distinct();
+
+    public static MethodDescriptor Find(string name) => Methods.Single(method => NameOf(method) == name);
 
     public static string NameOf(MethodDescriptor method) => $"{method.Service.Name}/{method.Name}";
 

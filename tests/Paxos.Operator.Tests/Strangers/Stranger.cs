@@ -2,6 +2,7 @@ using System.Net;
 using System.Net.Http.Headers;
 using System.Security.Cryptography.X509Certificates;
 using System.Text;
+using Google.Protobuf.Reflection;
 using Grpc.Core;
 using Paxos.Operator.Api.Certificates;
 
@@ -35,25 +36,22 @@ internal sealed class Stranger(Site site) : IDisposable
     private X509Certificate2? forged;
 
     /// <param name="skips">Whether a port of a host is left alone.</param>
-    public async Task<IReadOnlyList<Breach>> TryAllAsync(Func<HostSetup, int, bool> skips)
+    public async Task<IReadOnlyList<Breach>> TryAsync(IEnumerable<MethodDescriptor> methods, Func<HostSetup, int, bool> skips)
     {
         await FindDoorsAsync(skips);
         await JoinAsync();
-
         await ReadPagesAsync();
         foreach (var (path, json) in Requests.Gateway)
         {
-            await TryEverywhereAsync(path, doors, door => door.TryAsync(path, Json(json)), answer => answer.Status == HttpStatusCode.OK);
+            await TryEverywhereAsync(path, doors, door => door.TryAsync(path, Json(json)));
         }
 
-        foreach (var method in Requests.Methods)
+        foreach (var method in methods.Where(method => Requests.NameOf(method) != Harmless))
         {
-            var name = Requests.NameOf(method);
             await TryEverywhereAsync(
-                name,
+                Requests.NameOf(method),
                 doors.Where(door => door.Version == HttpVersion.Version20),
-                door => door.TryAsync($"/{method.Service.FullName}/{method.Name}", Requests.ContentOf(method)),
-                answer => name != Harmless && answer.Status == HttpStatusCode.OK && !RefusalCodes.Contains(answer.GrpcStatus));
+                door => door.TryAsync($"/{method.Service.FullName}/{method.Name}", Requests.ContentOf(method)));
         }
 
         return breaches;
@@ -68,6 +66,9 @@ internal sealed class Stranger(Site site) : IDisposable
     private static StringContent Json(string text) => new(text, new MediaTypeHeaderValue("application/json"));
 
     private static bool HasAny(string text, string[] parts) => parts.Any(part => text.Contains(part, StringComparison.Ordinal));
+
+    private static bool IsRefusal(Answer answer) =>
+        answer.Status != HttpStatusCode.OK || RefusalCodes.Contains(answer.GrpcStatus) || HasAny(answer.Text, RefusalTexts);
 
     private IEnumerable<(SiteHost Host, int Port, bool IsLoopback)> FindPorts() =>
         from host in site.Hosts
@@ -108,28 +109,31 @@ internal sealed class Stranger(Site site) : IDisposable
 
     private async Task ReadPagesAsync()
     {
-        var found = await Task.WhenAll(
-            from door in doors
-            from path in Requests.Pages(door.Host.Setup.Setting("name") ?? "default")
-            select ReadAsync(door, path));
-        breaches.AddRange(found.OfType<Breach>());
+        breaches.AddRange((await Task.WhenAll(doors.Select(ReadAsync))).SelectMany(found => found));
 
-        static async Task<Breach?> ReadAsync(Door door, string path)
+        static async Task<List<Breach>> ReadAsync(Door door)
         {
-            var text = (await door.TryAsync(path))?.Text
-                + (path.StartsWith("/api/", StringComparison.Ordinal) ? (await door.TryAsync(path, Json("{}")))?.Text : "");
-            return text.Split('\n').FirstOrDefault(line => HasAny(line, Secrets)) is { } line
-                ? new(path, door.Port, true, $"{door}: {line[..Math.Min(line.Length, 600)]}")
-                : null;
+            var found = new List<Breach>();
+            foreach (var path in Requests.Pages(door.Host.Setup.Setting("name") ?? "default"))
+            {
+                var text = (await door.TryAsync(path))?.Text
+                    + (path.StartsWith("/api/", StringComparison.Ordinal) ? (await door.TryAsync(path, Json("{}")))?.Text : "");
+                if (text.Split('\n').FirstOrDefault(line => HasAny(line, Secrets)) is { } line)
+                {
+                    found.Add(new(path, door.Port, true, $"{door}: {line[..Math.Min(line.Length, 600)]}"));
+                }
+            }
+
+            return found;
         }
     }
 
-    private async Task TryEverywhereAsync(string attempt, IEnumerable<Door> where, Func<Door, Task<Answer?>> ask, Func<Answer, bool> admits)
+    private async Task TryEverywhereAsync(string attempt, IEnumerable<Door> where, Func<Door, Task<Answer?>> ask)
     {
-        // Once is enough for each kind of port, and a second time might wait for the first, as a lock does.
+        // Once is enough for each kind of port.
         foreach (var door in where.Where(door => !breaches.Exists(known => known.Attempt == attempt && known.Port == door.Port)))
         {
-            if (await ask(door) is { } answer && (HasAny(answer.Text, Secrets) || (admits(answer) && !HasAny(answer.Text, RefusalTexts))))
+            if (await ask(door) is { } answer && (HasAny(answer.Text, Secrets) || !IsRefusal(answer)))
             {
                 var evidence = $"{door}: {answer.GrpcStatus} {answer.Text[..Math.Min(answer.Text.Length, 200)]}";
                 breaches.Add(new(attempt, door.Port, answer.GrpcStatus is null or "0", evidence));

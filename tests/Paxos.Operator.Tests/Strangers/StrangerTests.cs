@@ -1,3 +1,5 @@
+using System.Collections.Concurrent;
+using Google.Protobuf.Reflection;
 using Xunit.Abstractions;
 
 namespace Paxos.Operator.Tests.Strangers;
@@ -6,6 +8,9 @@ namespace Paxos.Operator.Tests.Strangers;
 [Trait("Area", "kubernetes")]
 public sealed class StrangerTests(ITestOutputHelper output)
 {
+    /// <summary>Deployments with the same kinds of host run only once.</summary>
+    private static readonly ConcurrentDictionary<string, (string Name, Task Verdict)> Verdicts = [];
+
     public static TheoryData<string> Deployments => [.. Catalogue.All.Keys];
 
     [Theory]
@@ -15,16 +20,23 @@ public sealed class StrangerTests(ITestOutputHelper output)
         var deployment = Catalogue.All[name];
         await using var site = new Site();
         var hosts = await deployment.SetUpAsync(site);
-        output.WriteLine($"Hosts: {string.Join(' ', hosts.Select(host => host.Name))}");
         if (hosts.Count == 0)
         {
+            output.WriteLine("It starts no store.");
             return;
         }
 
-        var (owner, breaches) = await TryAsync(site, hosts, (host, port) => deployment.FollowsEtcd && IsOpenInEtcd(host, port));
+        var kinds = hosts.Select(host => host.Describe()).Distinct().Order(StringComparer.Ordinal);
+        var (judged, verdict) = Verdicts.GetOrAdd($"{deployment.FollowsEtcd} {string.Join('\n', kinds)}", _ => (name, JudgeAsync()));
+        output.WriteLine($"Its settings have run as: {judged}");
+        await verdict;
 
-        Assert.True(breaches.Count == 0, string.Join('\n', breaches));
-        await owner.CheckAsync();
+        async Task JudgeAsync()
+        {
+            var (owner, breaches) = await TryAsync(site, hosts, Requests.Methods, deployment.FollowsEtcd);
+            Assert.True(breaches.Count == 0, string.Join('\n', breaches));
+            await owner.CheckAsync();
+        }
     }
 
     [Fact]
@@ -34,26 +46,30 @@ public sealed class StrangerTests(ITestOutputHelper output)
         var resource = Api.Samples.Read("combined.yaml").Replace("\nspec:\n", "\nspec:\n  insecure: true\n", StringComparison.Ordinal);
         await using var site = new Site();
 
-        var (_, breaches) = await TryAsync(site, Pods.OfResource(resource), (_, _) => false);
-
-        HashSet<(string, int)> expected =
+        // In this order none keeps the next from succeeding. Some of the other methods would wait, as for a lock.
+        string[] atPeerPort = ["Admin/GetStatus", "Rescue/Plan", "Rescue/Export", "Acceptors/ChangeAcceptors"];
+        string[] atClientPort =
         [
-            ("KV/Range", Client), ("Watch/Watch", Client), ("Maintenance/Snapshot", Client), ("KV/Put", Client), ("Auth/UserAdd", Client),
-            ("Auth/UserGrantRole", Client), ("Auth/AuthEnable", Client), ("Cluster/MemberAdd", Client), ("/v3/kv/range", Client),
-            ("/v3/watch", Client), ("/metrics", Client), ("Admin/GetStatus", Peer), ("Rescue/Plan", Peer), (Stranger.Joining, 0),
+            "KV/Range", "Watch/Watch", "Maintenance/Snapshot", "KV/Put", "Cluster/MemberAdd", "Auth/UserAdd", "Auth/UserGrantRole",
+            "Auth/AuthEnable",
         ];
+        var (_, breaches) = await TryAsync(site, Pods.OfResource(resource), atPeerPort.Concat(atClientPort).Select(Requests.Find));
+
         output.WriteLine(string.Join('\n', breaches));
-        Assert.Superset(expected, breaches.Where(breach => breach.Succeeded).Select(breach => (breach.Attempt, breach.Port)).ToHashSet());
-        Assert.Contains(breaches, breach => breach is { Attempt: "Acceptors/ChangeAcceptors", Port: Peer });
-        Assert.Contains(breaches, breach => breach is { Attempt: "Rescue/Export", Port: Peer });
+        Assert.All(atPeerPort, name => Assert.Contains(breaches, breach => (breach.Attempt, breach.Port) == (name, Peer)));
+        Assert.All(
+            [.. atClientPort, .. Requests.Gateway.Keys, "/metrics"],
+            name => Assert.Contains(breaches, breach => (breach.Attempt, breach.Port, breach.Succeeded) == (name, Client, true)));
+        Assert.Contains(breaches, breach => breach.Attempt == Stranger.Joining);
     }
 
     [Fact]
-    public async Task So_does_one_who_calls_the_plain_chart_with_insecure()
+    public async Task With_insecure_the_stranger_reads_the_plain_chart()
     {
         await using var site = new Site();
+        var hosts = await Pods.OfChartAsync(site, "charts/paxos", "--set", "insecure=true,replicaCount=1");
 
-        var (_, breaches) = await TryAsync(site, await Pods.OfChartAsync(site, "charts/paxos", "--set", "insecure=true"), (_, _) => false);
+        var (_, breaches) = await TryAsync(site, hosts, [Requests.Find("KV/Range")]);
 
         Assert.Contains(breaches, breach => breach is { Attempt: "KV/Range", Port: 2379, Succeeded: true });
     }
@@ -73,13 +89,13 @@ public sealed class StrangerTests(ITestOutputHelper output)
         Assert.Contains(Catalogue.All.Keys, known => known.StartsWith(name, StringComparison.Ordinal));
 
     private static async Task<(Owner, IReadOnlyList<Breach>)> TryAsync(
-        Site site, IReadOnlyList<HostSetup> hosts, Func<HostSetup, int, bool> skips)
+        Site site, IReadOnlyList<HostSetup> hosts, IEnumerable<MethodDescriptor> methods, bool followsEtcd = false)
     {
         await site.StartAsync(hosts);
         var owner = new Owner(site);
         await owner.WriteAsync();
         using var stranger = new Stranger(site);
-        return (owner, await stranger.TryAllAsync(skips));
+        return (owner, await stranger.TryAsync(methods, (host, port) => followsEtcd && IsOpenInEtcd(host, port)));
     }
 
     // Without users and certificates, etcd serves anybody on its client URLs.
