@@ -33,7 +33,9 @@ public sealed class StrangerTests(ITestOutputHelper output)
 
         async Task JudgeAsync()
         {
-            var (owner, breaches) = await TryAsync(site, hosts, Requests.Methods, deployment.FollowsEtcd);
+            // Without certificates, etcd too reads a stranger's messages before it drops them. The learner shows what comes of them.
+            var methods = Requests.Methods.Where(method => !(deployment.FollowsEtcd && method.Service.Name == "Peer"));
+            var (owner, breaches) = await TryAsync(site, hosts, methods, deployment.FollowsEtcd);
             Assert.True(breaches.Count == 0, string.Join('\n', breaches));
             await owner.CheckAsync();
         }
