@@ -69,7 +69,11 @@ internal sealed class FenceKeeper(FeederContext context) : StageWorker(context, 
         if (Tenure.Report.Kind == SourceKind.Etcd && State.Fault is null)
         {
             var check = new ReadUsersVersion();
-            yield return check;
+            foreach (var call in CallAnyMember(check, onDirect: answered => check.Result = ((ReadUsersVersion)answered).Result))
+            {
+                yield return call;
+            }
+
             if (check.Result.Version != State.Users.Version)
             {
                 yield return Write(new StopReplication(ReplicaFault.UsersChangedUnderFence));
@@ -82,7 +86,7 @@ internal sealed class FenceKeeper(FeederContext context) : StageWorker(context, 
     }
 
     // The fence fails etcd's probes, so a load balancer in the settings may lead to no member until it is lifted.
-    private IEnumerable<FeederCall> CallAnyMember(SourceCall call)
+    private IEnumerable<FeederCall> CallAnyMember(SourceCall call, Action<SourceCall>? onDirect = null)
     {
         var urls = Tenure.Report is { IsCutOff: true, Kind: SourceKind.Etcd } ? Tenure.Fence.Members : [];
         var direct = urls.Select(url => call with { Target = Context.Source with { Urls = url } }).ToList();
@@ -91,7 +95,11 @@ internal sealed class FenceKeeper(FeederContext context) : StageWorker(context, 
             yield return new CallPartners(direct);
         }
 
-        if (!direct.Exists(it => it.Failure is null))
+        if (direct.Find(it => it.Failure is null) is { } answered)
+        {
+            onDirect?.Invoke(answered);
+        }
+        else
         {
             yield return call;
         }

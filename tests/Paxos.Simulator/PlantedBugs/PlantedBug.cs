@@ -298,6 +298,7 @@ internal enum PlantedBug
     FullEtcdIsFenced,
     WayBackIsNotRehearsed,
     FenceIgnoresUsers,
+    FencedUsersAreCopied,
     OldPrimaryGoesOn,
     ExerciseSupersedes,
     StandbyRestoresItself,
