@@ -1,3 +1,7 @@
+using Grpc.Core;
+using Grpc.Net.Client;
+using Paxos.Node.Network.Peers;
+using Paxos.Node.Protos;
 using Paxos.Node.Tests.Cli;
 using Paxos.Node.Tests.Disk;
 using Paxos.Processes;
@@ -81,7 +85,20 @@ public sealed class EtcdPeerPortTests : IAsyncLifetime, IDisposable
 
             // One of them forwards it to the leader.
             Assert.Equal(0, (await RunAsync(member.Endpoint, "acceptors")).ExitCode);
+            Assert.Contains("m2", (await RunAsync(member.Endpoint, "rescue", "plan")).Output, StringComparison.Ordinal);
         }
+    }
+
+    [Fact]
+    public async Task A_guessed_pass_admits_no_call()
+    {
+        using var channel = GrpcChannel.ForAddress(members[0].PeerUrl);
+        Metadata headers = [new(PeerPasses.ShownHeader, new PeerPasses().Own), new(PeerPasses.GivenHeader, new PeerPasses().Own)];
+
+        var refusal = await Assert.ThrowsAsync<RpcException>(
+            () => new RescueSource.RescueSourceClient(channel).InspectAsync(new() { VotesFrom = 1 }, headers).ResponseAsync);
+
+        Assert.Equal(StatusCode.PermissionDenied, refusal.StatusCode);
     }
 
     private static Task<CommandLine.Outcome> RunAsync(string endpoint, params string[] arguments) =>

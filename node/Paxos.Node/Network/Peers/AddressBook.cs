@@ -11,6 +11,8 @@ internal sealed record NodeIdentity(string Name, string PeerAddress, ClusterToke
     public string ClusterName { get; init; } = TlsOptions.DefaultClusterName;
 
     public ClosedMark? Closed { get; init; }
+
+    public PeerPasses Passes { get; } = new();
 }
 
 /// <summary>Where an address comes from.</summary>

@@ -13,9 +13,7 @@ internal sealed class ClusterIdFilter
 {
     private ulong ownId;
 
-    public ulong ClusterId => Volatile.Read(ref ownId);
-
-    public bool HasCluster => ClusterId != 0;
+    public bool HasCluster => Volatile.Read(ref ownId) != 0;
 
     /// <summary>Sets the cluster that all roles of this process belong to; 0 while they know none or differ.</summary>
     public void SetClusterId(ulong clusterId) => Volatile.Write(ref ownId, clusterId);

@@ -1,4 +1,3 @@
-using System.Globalization;
 using Paxos.Node.Settings;
 using Paxos.Node.Telemetry;
 using Paxos.Protocol;
@@ -9,14 +8,8 @@ namespace Paxos.Node.Network.Peers;
 /// Decides who is a member for a node with etcd's flags, whose peer port may have no certificates. As in etcd, that is whoever has the
 /// cluster's id, or was added. It keeps out other nodes and tools, but not somebody who forges a member's messages. Thread-safe.
 /// </summary>
-internal sealed class MemberAdmission(NodeOptions options, ClusterIdFilter cluster, AddressBook addresses, INodeStatusSource status)
+internal sealed class MemberAdmission(NodeOptions options, NodeIdentity self, AddressBook addresses, INodeStatusSource status)
 {
-    /// <summary>Names the node that makes a call on a peer port, as <see cref="Introduce"/> writes it.</summary>
-    public const string SenderHeader = "paxos-sender";
-
-    public static string Introduce(NodeIdentity self, ulong clusterId) =>
-        $"{self.Name} {Uri.EscapeDataString(self.PeerAddress)} {clusterId:x16}";
-
     /// <summary>Why a sender that knows no cluster is no member; null if it is one.</summary>
     public string? FindRefusal(string name, string address)
     {
@@ -43,17 +36,10 @@ internal sealed class MemberAdmission(NodeOptions options, ClusterIdFilter clust
             : $"Run {add}; or, for a node without a vote, give the members PAXOS_PEERS={name}={address}.");
     }
 
-    /// <summary>Whether a call comes from a member, by its <see cref="SenderHeader"/>.</summary>
-    public bool AdmitsCall(string? sender)
-    {
-        if (sender?.Split(' ') is [var name, var address, var idText]
-            && ulong.TryParse(idText, NumberStyles.AllowHexSpecifier, CultureInfo.InvariantCulture, out var id))
-        {
-            return id == 0 ? FindRefusal(name, Uri.UnescapeDataString(address)) is null : !cluster.IsForeign(id);
-        }
-
-        // During a rolling upgrade, the members of 0.8.0 forward calls without the header.
-        return status.Last.Members.Any(member => member.State is not ("Dead" or "Left")
-            && member.Version.StartsWith("0.8.", StringComparison.Ordinal));
-    }
+    /// <summary>
+    /// Whether a call comes from a member, by its <see cref="PeerPasses.ShownHeader"/>. During a rolling upgrade, the members of 0.8.0
+    /// forward calls without one.
+    /// </summary>
+    public bool AdmitsCall(string? pass) => self.Passes.IsOwn(pass) || status.Last.Members.Any(member =>
+        member.State is not ("Dead" or "Left") && member.Version.StartsWith("0.8.", StringComparison.Ordinal));
 }

@@ -73,7 +73,7 @@ internal sealed class PeerAccess(NodeOptions options, AuditLog audit, MemberAdmi
         // The frames of a stream name their sender themselves.
         var caller = http.Features.Get<RemoteIdentity>();
         if (members is not null && caller is not { Uris.Count: > 0 } && !method.StartsWith("/paxos.v1.Peer/", StringComparison.Ordinal)
-            && !members.AdmitsCall(http.Request.Headers[MemberAdmission.SenderHeader]))
+            && !members.AdmitsCall(http.Request.Headers[PeerPasses.ShownHeader]))
         {
             var advice = $"The peer port of {options.Name} serves only the members. Call a client URL.";
             audit.Refuse(caller?.Subject ?? AuditLog.From(http), AuditLog.From(http), method, advice);

@@ -13,15 +13,15 @@ internal sealed class PeerConnection : IDisposable
     private readonly IDisposable registration;
     private int connectAttempts;
 
-    /// <param name="sender">The value of <see cref="MemberAdmission.SenderHeader"/>.</param>
-    public PeerConnection(Uri address, Stream stream, RemoteIdentity? identity, OpenConnections connections, string sender)
+    /// <param name="findPass">Gives the other node's pass, which may arrive after the connection was opened.</param>
+    public PeerConnection(Uri address, Stream stream, RemoteIdentity? identity, OpenConnections connections, Func<string?> findPass)
     {
         this.stream = stream;
         Identity = identity;
         registration = connections.AddDialled(identity);
         Channel = GrpcChannel.ForAddress(address, new GrpcChannelOptions
         {
-            HttpHandler = new SenderHandler(sender, new SocketsHttpHandler
+            HttpHandler = new PassHandler(findPass, new SocketsHttpHandler
             {
                 ConnectCallback = (_, _) => Interlocked.Increment(ref connectAttempts) == 1
                     ? ValueTask.FromResult(stream)
@@ -56,11 +56,11 @@ internal sealed class PeerConnection : IDisposable
         registration.Dispose();
     }
 
-    private sealed class SenderHandler(string sender, HttpMessageHandler inner) : DelegatingHandler(inner)
+    private sealed class PassHandler(Func<string?> findPass, HttpMessageHandler inner) : DelegatingHandler(inner)
     {
         protected override Task<HttpResponseMessage> SendAsync(HttpRequestMessage request, CancellationToken cancellationToken)
         {
-            request.Headers.TryAddWithoutValidation(MemberAdmission.SenderHeader, sender);
+            request.Headers.TryAddWithoutValidation(PeerPasses.ShownHeader, findPass() ?? "");
             return base.SendAsync(request, cancellationToken);
         }
     }

@@ -17,7 +17,7 @@ internal sealed class PeerRefusedException(string message) : RpcException(new St
 }
 
 /// <summary>Opens every connection to another node. Thread-safe.</summary>
-internal sealed class PeerDialler(NodeCertificates certificates, OpenConnections connections, NodeIdentity self, ClusterIdFilter cluster)
+internal sealed class PeerDialler(NodeCertificates certificates, OpenConnections connections, NodeIdentity self)
 {
     public HostResolver Resolver { get; init; } = HostResolver.Default;
 
@@ -31,7 +31,7 @@ internal sealed class PeerDialler(NodeCertificates certificates, OpenConnections
         string name, string address, TimeSpan connectTimeout, CancellationToken cancellationToken)
     {
         PeerHandshake? handshake = null;
-        var sender = MemberAdmission.Introduce(self, cluster.ClusterId);
+        var findPass = () => self.Passes.Find(name);
         try
         {
             // The scheme stays http because the channel gets a stream that is encrypted already.
@@ -43,7 +43,7 @@ internal sealed class PeerDialler(NodeCertificates certificates, OpenConnections
             {
                 if (await TryTlsAsync(await OpenAsync(uri, connectTimeout, cancellationToken), handshake, cancellationToken) is { } secured)
                 {
-                    return new PeerConnection(uri, secured, handshake.Identity!, connections, sender);
+                    return new PeerConnection(uri, secured, handshake.Identity!, connections, findPass);
                 }
 
                 if (!certificates.Options.Tls.AllowsPlain(PortKind.Peer))
@@ -54,7 +54,7 @@ internal sealed class PeerDialler(NodeCertificates certificates, OpenConnections
                 }
             }
 
-            return new PeerConnection(uri, await OpenAsync(uri, connectTimeout, cancellationToken), identity: null, connections, sender);
+            return new PeerConnection(uri, await OpenAsync(uri, connectTimeout, cancellationToken), identity: null, connections, findPass);
         }
         catch (Exception failure) when (failure is AuthenticationException or CryptographicException || handshake?.Fault is not null)
         {

@@ -150,7 +150,12 @@ internal sealed partial class PeerLink : IAsyncDisposable
     {
         var certificate = context.Dialler.Certificate;
         var connection = await context.Dialler.ConnectAsync(name, address, PeerTimes.ConnectTimeout, cancellationToken);
-        var headers = context.Self.Token is { } token ? new Metadata { { TokenHeader, token.Hash } } : null;
+        Metadata headers = [new(PeerPasses.GivenHeader, context.Self.Passes.Own)];
+        if (context.Self.Token is { } token)
+        {
+            headers.Add(TokenHeader, token.Hash);
+        }
+
         return new PeerCall(connection, certificate, headers);
     }
 

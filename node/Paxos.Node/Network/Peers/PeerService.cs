@@ -76,6 +76,11 @@ internal sealed partial class PeerService(
                 if (admission?.Admits(frame) != false)
                 {
                     Receive(frame, batches, hasOtherToken);
+                    if (lastFrame is null && !clusterIdFilter.IsForeign(frame.ClusterId))
+                    {
+                        self.Passes.Receive(frame.Sender, context.RequestHeaders.GetValue(PeerPasses.GivenHeader));
+                    }
+
                     lastFrame = frame;
                 }
             }

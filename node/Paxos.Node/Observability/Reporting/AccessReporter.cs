@@ -15,9 +15,9 @@ internal sealed class AccessReporter(NodeOptions options, KnownAccess access, Mo
 
     public NodeStatus AddTo(NodeStatus status)
     {
-        // Only a client node reads the store. It knows the mode once it has done so.
-        var hasUsers = access.IsEnabled
-            || (status.Client is null && roles.Membership.Members.Any(member => member is { IsRunning: true, Health.HasUsers: true }));
+        var hasUsers = access.IsEnabled || roles.Membership.Members.Any(member => member is { IsRunning: true, Health.HasUsers: true });
+
+        // Only a client node knows the mode, once it has read the store.
         var lacksUsers = !hasUsers && status.Mode is not null && gate.Closure is null;
         return status with
         {

@@ -22,6 +22,6 @@ internal static class TestDialler
         certificates.Load();
         var connections = new OpenConnections(new AuditLog(NullLoggerFactory.Instance, time), time);
         var self = new NodeIdentity("p1", "127.0.0.1:2");
-        return new PeerDialler(certificates, connections, self, new ClusterIdFilter()) { Resolver = resolver };
+        return new PeerDialler(certificates, connections, self) { Resolver = resolver };
     }
 }
