@@ -4619,7 +4619,7 @@ spec:
                     description: "Allows etcd's MemberList call without authentication, for clients such as Patroni up to 4.1.0. Requires version 0.5.0 or later."
                     type: boolean
                   roles:
-                    description: "Roles to create and keep in sync with this list. Other roles are not changed."
+                    description: "Roles to create and keep in sync with this list. One that was created for this list is deleted when it leaves it."
                     type: array
                     maxItems: 64
                     x-kubernetes-list-type: map
@@ -4663,7 +4663,7 @@ spec:
                                 pattern: "^.+$"
                                 maxLength: 1024
                   users:
-                    description: "Users to create and keep in sync with this list. Other users are not changed. On Kubernetes, the Secret CLUSTER-user-NAME contains everything that an application needs to connect as the user. A new cluster that lists none gets the user app, with the role all-keys, until that is listed as Absent."
+                    description: "Users to create and keep in sync with this list. One that was created for this list is deleted when it leaves it; those that a person made stay. On Kubernetes, the Secret CLUSTER-user-NAME contains everything that an application needs to connect as the user. A new cluster that lists none gets the user app, with the role all-keys, until that is listed as Absent."
                     type: array
                     maxItems: 64
                     x-kubernetes-list-type: map
@@ -4706,12 +4706,12 @@ spec:
                           type: boolean
                           default: false
                         namespace:
-                          description: "The namespace of the user's application, if it is not the cluster's. The operator keeps the user's Secret there and admits its pods, while that namespace consents with a label. Kubernetes only. It must be lower-case letters, digits and hyphens that begin with a letter and do not end with a hyphen (a DNS label)."
+                          description: "The namespace of the user's application, if it is not the cluster's. The operator keeps the user's Secret there and admits its pods, while that namespace has the label consent.paxos.dev/CLUSTER_NAMESPACE=true. Kubernetes only. It must be lower-case letters, digits and hyphens that begin with a letter and do not end with a hyphen (a DNS label)."
                           type: string
                           pattern: "^[a-z]([-a-z0-9]*[a-z0-9])?$"
                           maxLength: 63
                         ensure:
-                          description: "Whether the user should exist. Set it to Absent to delete the user and its Secret; merely removing the entry from the list deletes nothing. Defaults to Present."
+                          description: "Set it to Absent to delete a user of this name, whoever created it. Defaults to Present."
                           type: string
                           enum:
                           - Present
@@ -5325,7 +5325,7 @@ spec:
                               items:
                                 type: string
                                 pattern: "^[0-9a-fA-F:.]+/[0-9]{1,3}$"
-                    description: "Who may connect to the client port, as in a NetworkPolicy's ingress.from; everybody if unset. The operator and the nodes always may, so an empty list leaves the choice to your own policies."
+                    description: "Who may connect to the client port, as in a NetworkPolicy's ingress.from. Defaults to the cluster's namespace, and to everybody if the Service is published or the cluster was founded before 0.9.0. The operator, the nodes and the namespaces of users always may, so an empty list leaves the rest to your own policies."
                 default: {}
               network:
                 description: "The IP families of the Services. Kubernetes only."
@@ -7467,6 +7467,10 @@ rules:
   - apiGroups: [""]
     resources: [secrets]
     verbs: [get, create, patch, delete]
+  # A user's Secret is copied only into a namespace whose label consents. In a Role this reads that one namespace.
+  - apiGroups: [""]
+    resources: [namespaces]
+    verbs: [get]
   - apiGroups: [cert-manager.io]
     resources: [certificates]
     verbs: [get, create, patch]

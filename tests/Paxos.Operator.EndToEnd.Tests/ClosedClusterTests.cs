@@ -86,10 +86,16 @@ public sealed class ClosedClusterTests(ITestOutputHelper output) : RealHostsTest
         var refusal = await replica.PutAsync(tls, "any");
         var failure = await replica.SwitchAsync("False", "SwitchoverFailed");
         output.WriteLine($"{refusal}\n{failure}");
-        Assert.DoesNotContain("read-only", refusal, StringComparison.Ordinal);
+        Assert.Contains("client certificate", refusal, StringComparison.Ordinal);
         Assert.Contains("spec.insecure", failure, StringComparison.Ordinal);
 
-        await replica.PatchAsync("""{"auth": {"enabled": true}}""");
+        // Until its promotion, only a certificate opens the replica to its source's way back.
+        await replica.PatchAsync("""{"auth": {"enabled": true, "users": [{"name": "back", "roles": ["root"], "certificate": true}]}}""");
+        await replica.UntilReadyAsync();
+        await open.PatchAsync("""
+            {"replicaOf": {"endpoints": ["https://copy-client:6001"], "caSecret": "copy-user-back", "certificateSecret": "copy-user-back"}}
+            """);
+        await open.UntilReadyAsync();
         await replica.SwitchAsync("True", "SwitchoverComplete");
         await replica.UntilReadyAsync();
         Assert.Equal("OK", await replica.PutAsync(tls, "any", "app", (await replica.SecretAsync("copy-user-app"))["password"]));

@@ -48,8 +48,8 @@ metadata:
     argocd.argoproj.io/sync-options: "Prune=false,Delete=false"
     paxos.dev/acceptors: "4"
     paxos.dev/defaults: "0.9"
-    paxos.dev/security: "{\"tls\":{\"source\":\"Operator\"},\"auth\":{\"enabled\":true},\"defaultUser\":true}"
-    paxos.dev/applied-hash: "2eafca9ae35f73be"
+    paxos.dev/security: "{\"tls\":{\"source\":\"None\"},\"auth\":{\"enabled\":false},\"addedAuth\":\"none\",\"insecure\":true}"
+    paxos.dev/applied-hash: "6bf66c279cc7eb10"
   labels:
     paxos.dev/cluster: everything
     paxos.dev/role: acceptor
@@ -79,8 +79,8 @@ metadata:
     argocd.argoproj.io/sync-options: "Prune=false,Delete=false"
     paxos.dev/acceptors: "4"
     paxos.dev/defaults: "0.9"
-    paxos.dev/security: "{\"tls\":{\"source\":\"Operator\"},\"auth\":{\"enabled\":true},\"defaultUser\":true}"
-    paxos.dev/applied-hash: ef2662b583309f94
+    paxos.dev/security: "{\"tls\":{\"source\":\"None\"},\"auth\":{\"enabled\":false},\"addedAuth\":\"none\",\"insecure\":true}"
+    paxos.dev/applied-hash: "469bfed5973acbc6"
   labels:
     paxos.dev/cluster: everything
     paxos.dev/role: acceptor
@@ -110,8 +110,8 @@ metadata:
     argocd.argoproj.io/sync-options: "Prune=false,Delete=false"
     paxos.dev/acceptors: "4"
     paxos.dev/defaults: "0.9"
-    paxos.dev/security: "{\"tls\":{\"source\":\"Operator\"},\"auth\":{\"enabled\":true},\"defaultUser\":true}"
-    paxos.dev/applied-hash: bc5af1a207f89bfc
+    paxos.dev/security: "{\"tls\":{\"source\":\"None\"},\"auth\":{\"enabled\":false},\"addedAuth\":\"none\",\"insecure\":true}"
+    paxos.dev/applied-hash: e42f53b90aeff26a
   labels:
     paxos.dev/cluster: everything
     paxos.dev/role: acceptor
@@ -141,8 +141,8 @@ metadata:
     argocd.argoproj.io/sync-options: "Prune=false,Delete=false"
     paxos.dev/acceptors: "4"
     paxos.dev/defaults: "0.9"
-    paxos.dev/security: "{\"tls\":{\"source\":\"Operator\"},\"auth\":{\"enabled\":true},\"defaultUser\":true}"
-    paxos.dev/applied-hash: "7bf72df0001bd9dd"
+    paxos.dev/security: "{\"tls\":{\"source\":\"None\"},\"auth\":{\"enabled\":false},\"addedAuth\":\"none\",\"insecure\":true}"
+    paxos.dev/applied-hash: d9905aa54fc56293
   labels:
     paxos.dev/cluster: everything
     paxos.dev/role: acceptor
@@ -171,8 +171,8 @@ metadata:
   annotations:
     argocd.argoproj.io/sync-options: "Prune=false,Delete=false"
     paxos.dev/defaults: "0.9"
-    paxos.dev/security: "{\"tls\":{\"source\":\"Operator\"},\"auth\":{\"enabled\":true},\"defaultUser\":true}"
-    paxos.dev/applied-hash: "9e81679fcbf3da2c"
+    paxos.dev/security: "{\"tls\":{\"source\":\"None\"},\"auth\":{\"enabled\":false},\"addedAuth\":\"none\",\"insecure\":true}"
+    paxos.dev/applied-hash: "821f769f087d5077"
   labels:
     paxos.dev/cluster: everything
     paxos.dev/role: learner
@@ -201,8 +201,8 @@ metadata:
   annotations:
     argocd.argoproj.io/sync-options: "Prune=false,Delete=false"
     paxos.dev/defaults: "0.9"
-    paxos.dev/security: "{\"tls\":{\"source\":\"Operator\"},\"auth\":{\"enabled\":true},\"defaultUser\":true}"
-    paxos.dev/applied-hash: "3bd1e3020aae8274"
+    paxos.dev/security: "{\"tls\":{\"source\":\"None\"},\"auth\":{\"enabled\":false},\"addedAuth\":\"none\",\"insecure\":true}"
+    paxos.dev/applied-hash: "01d25ae910d68eaf"
   labels:
     paxos.dev/cluster: everything
     paxos.dev/role: learner
@@ -231,8 +231,8 @@ metadata:
   annotations:
     argocd.argoproj.io/sync-options: "Prune=false,Delete=false"
     paxos.dev/defaults: "0.9"
-    paxos.dev/security: "{\"tls\":{\"source\":\"Operator\"},\"auth\":{\"enabled\":true},\"defaultUser\":true}"
-    paxos.dev/applied-hash: "5f606a2cf2b9fa44"
+    paxos.dev/security: "{\"tls\":{\"source\":\"None\"},\"auth\":{\"enabled\":false},\"addedAuth\":\"none\",\"insecure\":true}"
+    paxos.dev/applied-hash: "015c7cdf57a066c2"
   labels:
     paxos.dev/cluster: everything
     paxos.dev/role: learner
@@ -339,150 +339,6 @@ spec:
     paxos.dev/role: client
   trafficDistribution: PreferClose
   type: LoadBalancer
----
-apiVersion: v1
-kind: Service
-metadata:
-  annotations:
-    paxos.dev/applied-hash: dde45a6493a2a510
-  labels:
-    app.kubernetes.io/name: paxos-node
-    app.kubernetes.io/instance: everything
-    app.kubernetes.io/managed-by: paxos-operator
-    paxos.dev/cluster: everything
-  name: everything-client-1
-  namespace: prod
-  ownerReferences:
-  - apiVersion: paxos.dev/v1alpha1
-    blockOwnerDeletion: true
-    controller: true
-    kind: PaxosCluster
-    name: everything
-    uid: "11111111-2222-3333-4444-555555555555"
-spec:
-  ipFamilies:
-  - IPv6
-  - IPv4
-  ipFamilyPolicy: PreferDualStack
-  ports:
-  - appProtocol: tcp
-    name: client
-    port: 6001
-    protocol: TCP
-    targetPort: client
-  selector:
-    paxos.dev/cluster: everything
-    paxos.dev/role: client
-    statefulset.kubernetes.io/pod-name: everything-client-1
-  type: ClusterIP
----
-apiVersion: v1
-kind: Service
-metadata:
-  annotations:
-    paxos.dev/applied-hash: "5dd1115de05a28ed"
-  labels:
-    app.kubernetes.io/name: paxos-node
-    app.kubernetes.io/instance: everything
-    app.kubernetes.io/managed-by: paxos-operator
-    paxos.dev/cluster: everything
-  name: everything-client-2
-  namespace: prod
-  ownerReferences:
-  - apiVersion: paxos.dev/v1alpha1
-    blockOwnerDeletion: true
-    controller: true
-    kind: PaxosCluster
-    name: everything
-    uid: "11111111-2222-3333-4444-555555555555"
-spec:
-  ipFamilies:
-  - IPv6
-  - IPv4
-  ipFamilyPolicy: PreferDualStack
-  ports:
-  - appProtocol: tcp
-    name: client
-    port: 6001
-    protocol: TCP
-    targetPort: client
-  selector:
-    paxos.dev/cluster: everything
-    paxos.dev/role: client
-    statefulset.kubernetes.io/pod-name: everything-client-2
-  type: ClusterIP
----
-apiVersion: v1
-kind: Service
-metadata:
-  annotations:
-    paxos.dev/applied-hash: "2dc2588b57f87bf2"
-  labels:
-    app.kubernetes.io/name: paxos-node
-    app.kubernetes.io/instance: everything
-    app.kubernetes.io/managed-by: paxos-operator
-    paxos.dev/cluster: everything
-  name: everything-client-3
-  namespace: prod
-  ownerReferences:
-  - apiVersion: paxos.dev/v1alpha1
-    blockOwnerDeletion: true
-    controller: true
-    kind: PaxosCluster
-    name: everything
-    uid: "11111111-2222-3333-4444-555555555555"
-spec:
-  ipFamilies:
-  - IPv6
-  - IPv4
-  ipFamilyPolicy: PreferDualStack
-  ports:
-  - appProtocol: tcp
-    name: client
-    port: 6001
-    protocol: TCP
-    targetPort: client
-  selector:
-    paxos.dev/cluster: everything
-    paxos.dev/role: client
-    statefulset.kubernetes.io/pod-name: everything-client-3
-  type: ClusterIP
----
-apiVersion: v1
-kind: Service
-metadata:
-  annotations:
-    paxos.dev/applied-hash: "9fc9e866f375fb6e"
-  labels:
-    app.kubernetes.io/name: paxos-node
-    app.kubernetes.io/instance: everything
-    app.kubernetes.io/managed-by: paxos-operator
-    paxos.dev/cluster: everything
-  name: everything-client-4
-  namespace: prod
-  ownerReferences:
-  - apiVersion: paxos.dev/v1alpha1
-    blockOwnerDeletion: true
-    controller: true
-    kind: PaxosCluster
-    name: everything
-    uid: "11111111-2222-3333-4444-555555555555"
-spec:
-  ipFamilies:
-  - IPv6
-  - IPv4
-  ipFamilyPolicy: PreferDualStack
-  ports:
-  - appProtocol: tcp
-    name: client
-    port: 6001
-    protocol: TCP
-    targetPort: client
-  selector:
-    paxos.dev/cluster: everything
-    paxos.dev/role: client
-    statefulset.kubernetes.io/pod-name: everything-client-4
-  type: ClusterIP
 ---
 apiVersion: policy/v1
 kind: PodDisruptionBudget
@@ -602,7 +458,7 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   annotations:
-    paxos.dev/applied-hash: "4ec6fd08d7ab2bc9"
+    paxos.dev/applied-hash: d56169cbb86ef4dc
   labels:
     app.kubernetes.io/name: paxos-node
     app.kubernetes.io/instance: everything
@@ -636,7 +492,7 @@ spec:
         example.com/duty: votes
         example.com/note: "costs $5"
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: tmp
-        paxos.dev/template-hash: "378f10df0a1e22df"
+        paxos.dev/template-hash: "346d1ca81da96070"
       labels:
         app.kubernetes.io/name: paxos-node
         app.kubernetes.io/instance: everything
@@ -649,7 +505,6 @@ spec:
         example.com/role: voter
         example.com/tier: store
         team: storage
-        paxos.dev/tls: enabled
     spec:
       affinity:
         nodeAffinity:
@@ -693,6 +548,8 @@ spec:
           value: "/data"
         - name: PAXOS_ACCEPTORS
           value: "acceptor1=everything-acceptor1-0.everything-peers:7000,acceptor2=everything-acceptor2-0.everything-peers:7000,acceptor3=everything-acceptor3-0.everything-peers:7000,acceptor4=everything-acceptor4-0.everything-peers:7000"
+        - name: PAXOS_INSECURE
+          value: "true"
         - name: PAXOS_HEARTBEAT_MILLISECONDS
           value: "50"
         - name: PAXOS_ELECTION_MINIMUM_MILLISECONDS
@@ -735,24 +592,12 @@ spec:
           value: json
         - name: PAXOS_PAGE_SHOW_KEYS
           value: "true"
+        - name: PAXOS_PUBLIC_PAGES
+          value: "true"
         - name: PAXOS_METRICS_PORT
           value: "9090"
         - name: PAXOS_CLUSTER_NAME
           value: everything
-        - name: PAXOS_PEER_CERT_FILE
-          value: "/etc/paxos/tls/acceptor1.crt"
-        - name: PAXOS_PEER_KEY_FILE
-          value: "/etc/paxos/tls/acceptor1.key"
-        - name: PAXOS_PEER_TRUSTED_CA_FILE
-          value: "/etc/paxos/tls/nodes-ca.crt"
-        - name: PAXOS_CERT_FILE
-          value: "/etc/paxos/tls/server.crt"
-        - name: PAXOS_KEY_FILE
-          value: "/etc/paxos/tls/server.key"
-        - name: PAXOS_TRUSTED_CA_FILE
-          value: "/etc/paxos/tls/clients-ca.crt"
-        - name: PAXOS_WEB_PASSWORD_FILE
-          value: "/etc/paxos/tls/password"
         - name: TZ
           value: UTC
         - name: ROLE
@@ -764,7 +609,7 @@ spec:
           httpGet:
             path: "/healthz"
             port: web
-            scheme: HTTPS
+            scheme: HTTP
           periodSeconds: 10
           timeoutSeconds: 3
         name: node
@@ -783,7 +628,7 @@ spec:
           httpGet:
             path: "/readyz"
             port: web
-            scheme: HTTPS
+            scheme: HTTP
           periodSeconds: 2
           timeoutSeconds: 3
         resizePolicy:
@@ -807,7 +652,7 @@ spec:
           httpGet:
             path: "/healthz"
             port: web
-            scheme: HTTPS
+            scheme: HTTP
           periodSeconds: 2
           timeoutSeconds: 3
         volumeMounts:
@@ -820,9 +665,6 @@ spec:
           readOnly: true
         - mountPath: "/voters"
           name: voters
-          readOnly: true
-        - mountPath: "/etc/paxos/tls"
-          name: paxos-tls
           readOnly: true
       enableServiceLinks: false
       imagePullSecrets:
@@ -871,16 +713,6 @@ spec:
       - name: voters
         secret:
           secretName: voters
-      - name: paxos-tls
-        projected:
-          defaultMode: 288
-          sources:
-          - secret:
-              name: everything-trust
-          - secret:
-              name: everything-web
-          - secret:
-              name: everything-acceptor1-tls
   updateStrategy:
     type: OnDelete
 ---
@@ -888,7 +720,7 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   annotations:
-    paxos.dev/applied-hash: a57b49a831775a66
+    paxos.dev/applied-hash: c31bd2b4fe772122
   labels:
     app.kubernetes.io/name: paxos-node
     app.kubernetes.io/instance: everything
@@ -922,7 +754,7 @@ spec:
         example.com/duty: votes
         example.com/note: "costs $5"
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: tmp
-        paxos.dev/template-hash: c4425c7ddd9b3349
+        paxos.dev/template-hash: "145b26e1d959dad9"
       labels:
         app.kubernetes.io/name: paxos-node
         app.kubernetes.io/instance: everything
@@ -935,7 +767,6 @@ spec:
         example.com/role: voter
         example.com/tier: store
         team: storage
-        paxos.dev/tls: enabled
     spec:
       affinity:
         nodeAffinity:
@@ -979,6 +810,8 @@ spec:
           value: "/data"
         - name: PAXOS_ACCEPTORS
           value: "acceptor1=everything-acceptor1-0.everything-peers:7000,acceptor2=everything-acceptor2-0.everything-peers:7000,acceptor3=everything-acceptor3-0.everything-peers:7000,acceptor4=everything-acceptor4-0.everything-peers:7000"
+        - name: PAXOS_INSECURE
+          value: "true"
         - name: PAXOS_HEARTBEAT_MILLISECONDS
           value: "50"
         - name: PAXOS_ELECTION_MINIMUM_MILLISECONDS
@@ -1021,24 +854,12 @@ spec:
           value: json
         - name: PAXOS_PAGE_SHOW_KEYS
           value: "true"
+        - name: PAXOS_PUBLIC_PAGES
+          value: "true"
         - name: PAXOS_METRICS_PORT
           value: "9090"
         - name: PAXOS_CLUSTER_NAME
           value: everything
-        - name: PAXOS_PEER_CERT_FILE
-          value: "/etc/paxos/tls/acceptor2.crt"
-        - name: PAXOS_PEER_KEY_FILE
-          value: "/etc/paxos/tls/acceptor2.key"
-        - name: PAXOS_PEER_TRUSTED_CA_FILE
-          value: "/etc/paxos/tls/nodes-ca.crt"
-        - name: PAXOS_CERT_FILE
-          value: "/etc/paxos/tls/server.crt"
-        - name: PAXOS_KEY_FILE
-          value: "/etc/paxos/tls/server.key"
-        - name: PAXOS_TRUSTED_CA_FILE
-          value: "/etc/paxos/tls/clients-ca.crt"
-        - name: PAXOS_WEB_PASSWORD_FILE
-          value: "/etc/paxos/tls/password"
         - name: TZ
           value: UTC
         - name: ROLE
@@ -1050,7 +871,7 @@ spec:
           httpGet:
             path: "/healthz"
             port: web
-            scheme: HTTPS
+            scheme: HTTP
           periodSeconds: 10
           timeoutSeconds: 3
         name: node
@@ -1069,7 +890,7 @@ spec:
           httpGet:
             path: "/readyz"
             port: web
-            scheme: HTTPS
+            scheme: HTTP
           periodSeconds: 2
           timeoutSeconds: 3
         resizePolicy:
@@ -1093,7 +914,7 @@ spec:
           httpGet:
             path: "/healthz"
             port: web
-            scheme: HTTPS
+            scheme: HTTP
           periodSeconds: 2
           timeoutSeconds: 3
         volumeMounts:
@@ -1106,9 +927,6 @@ spec:
           readOnly: true
         - mountPath: "/voters"
           name: voters
-          readOnly: true
-        - mountPath: "/etc/paxos/tls"
-          name: paxos-tls
           readOnly: true
       enableServiceLinks: false
       imagePullSecrets:
@@ -1157,16 +975,6 @@ spec:
       - name: voters
         secret:
           secretName: voters
-      - name: paxos-tls
-        projected:
-          defaultMode: 288
-          sources:
-          - secret:
-              name: everything-trust
-          - secret:
-              name: everything-web
-          - secret:
-              name: everything-acceptor2-tls
   updateStrategy:
     type: OnDelete
 ---
@@ -1174,7 +982,7 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   annotations:
-    paxos.dev/applied-hash: "97292319799b4db6"
+    paxos.dev/applied-hash: "436ae1b65c791d77"
   labels:
     app.kubernetes.io/name: paxos-node
     app.kubernetes.io/instance: everything
@@ -1208,7 +1016,7 @@ spec:
         example.com/duty: votes
         example.com/note: "costs $5"
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: tmp
-        paxos.dev/template-hash: "2bd359313baefe67"
+        paxos.dev/template-hash: "24ec4982a9effab9"
       labels:
         app.kubernetes.io/name: paxos-node
         app.kubernetes.io/instance: everything
@@ -1221,7 +1029,6 @@ spec:
         example.com/role: voter
         example.com/tier: store
         team: storage
-        paxos.dev/tls: enabled
     spec:
       affinity:
         nodeAffinity:
@@ -1265,6 +1072,8 @@ spec:
           value: "/data"
         - name: PAXOS_ACCEPTORS
           value: "acceptor1=everything-acceptor1-0.everything-peers:7000,acceptor2=everything-acceptor2-0.everything-peers:7000,acceptor3=everything-acceptor3-0.everything-peers:7000,acceptor4=everything-acceptor4-0.everything-peers:7000"
+        - name: PAXOS_INSECURE
+          value: "true"
         - name: PAXOS_HEARTBEAT_MILLISECONDS
           value: "50"
         - name: PAXOS_ELECTION_MINIMUM_MILLISECONDS
@@ -1307,24 +1116,12 @@ spec:
           value: json
         - name: PAXOS_PAGE_SHOW_KEYS
           value: "true"
+        - name: PAXOS_PUBLIC_PAGES
+          value: "true"
         - name: PAXOS_METRICS_PORT
           value: "9090"
         - name: PAXOS_CLUSTER_NAME
           value: everything
-        - name: PAXOS_PEER_CERT_FILE
-          value: "/etc/paxos/tls/acceptor3.crt"
-        - name: PAXOS_PEER_KEY_FILE
-          value: "/etc/paxos/tls/acceptor3.key"
-        - name: PAXOS_PEER_TRUSTED_CA_FILE
-          value: "/etc/paxos/tls/nodes-ca.crt"
-        - name: PAXOS_CERT_FILE
-          value: "/etc/paxos/tls/server.crt"
-        - name: PAXOS_KEY_FILE
-          value: "/etc/paxos/tls/server.key"
-        - name: PAXOS_TRUSTED_CA_FILE
-          value: "/etc/paxos/tls/clients-ca.crt"
-        - name: PAXOS_WEB_PASSWORD_FILE
-          value: "/etc/paxos/tls/password"
         - name: TZ
           value: UTC
         - name: ROLE
@@ -1336,7 +1133,7 @@ spec:
           httpGet:
             path: "/healthz"
             port: web
-            scheme: HTTPS
+            scheme: HTTP
           periodSeconds: 10
           timeoutSeconds: 3
         name: node
@@ -1355,7 +1152,7 @@ spec:
           httpGet:
             path: "/readyz"
             port: web
-            scheme: HTTPS
+            scheme: HTTP
           periodSeconds: 2
           timeoutSeconds: 3
         resizePolicy:
@@ -1379,7 +1176,7 @@ spec:
           httpGet:
             path: "/healthz"
             port: web
-            scheme: HTTPS
+            scheme: HTTP
           periodSeconds: 2
           timeoutSeconds: 3
         volumeMounts:
@@ -1392,9 +1189,6 @@ spec:
           readOnly: true
         - mountPath: "/voters"
           name: voters
-          readOnly: true
-        - mountPath: "/etc/paxos/tls"
-          name: paxos-tls
           readOnly: true
       enableServiceLinks: false
       imagePullSecrets:
@@ -1443,16 +1237,6 @@ spec:
       - name: voters
         secret:
           secretName: voters
-      - name: paxos-tls
-        projected:
-          defaultMode: 288
-          sources:
-          - secret:
-              name: everything-trust
-          - secret:
-              name: everything-web
-          - secret:
-              name: everything-acceptor3-tls
   updateStrategy:
     type: OnDelete
 ---
@@ -1460,7 +1244,7 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   annotations:
-    paxos.dev/applied-hash: "00c7b727298cc430"
+    paxos.dev/applied-hash: "547812b8fab32dc4"
   labels:
     app.kubernetes.io/name: paxos-node
     app.kubernetes.io/instance: everything
@@ -1494,7 +1278,7 @@ spec:
         example.com/duty: votes
         example.com/note: "costs $5"
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: tmp
-        paxos.dev/template-hash: "0fd83aa75faea029"
+        paxos.dev/template-hash: dfe8f3c57f5419c9
       labels:
         app.kubernetes.io/name: paxos-node
         app.kubernetes.io/instance: everything
@@ -1507,7 +1291,6 @@ spec:
         example.com/role: voter
         example.com/tier: store
         team: storage
-        paxos.dev/tls: enabled
     spec:
       affinity:
         nodeAffinity:
@@ -1551,6 +1334,8 @@ spec:
           value: "/data"
         - name: PAXOS_ACCEPTORS
           value: "acceptor1=everything-acceptor1-0.everything-peers:7000,acceptor2=everything-acceptor2-0.everything-peers:7000,acceptor3=everything-acceptor3-0.everything-peers:7000,acceptor4=everything-acceptor4-0.everything-peers:7000"
+        - name: PAXOS_INSECURE
+          value: "true"
         - name: PAXOS_HEARTBEAT_MILLISECONDS
           value: "50"
         - name: PAXOS_ELECTION_MINIMUM_MILLISECONDS
@@ -1593,24 +1378,12 @@ spec:
           value: json
         - name: PAXOS_PAGE_SHOW_KEYS
           value: "true"
+        - name: PAXOS_PUBLIC_PAGES
+          value: "true"
         - name: PAXOS_METRICS_PORT
           value: "9090"
         - name: PAXOS_CLUSTER_NAME
           value: everything
-        - name: PAXOS_PEER_CERT_FILE
-          value: "/etc/paxos/tls/acceptor4.crt"
-        - name: PAXOS_PEER_KEY_FILE
-          value: "/etc/paxos/tls/acceptor4.key"
-        - name: PAXOS_PEER_TRUSTED_CA_FILE
-          value: "/etc/paxos/tls/nodes-ca.crt"
-        - name: PAXOS_CERT_FILE
-          value: "/etc/paxos/tls/server.crt"
-        - name: PAXOS_KEY_FILE
-          value: "/etc/paxos/tls/server.key"
-        - name: PAXOS_TRUSTED_CA_FILE
-          value: "/etc/paxos/tls/clients-ca.crt"
-        - name: PAXOS_WEB_PASSWORD_FILE
-          value: "/etc/paxos/tls/password"
         - name: TZ
           value: UTC
         - name: ROLE
@@ -1622,7 +1395,7 @@ spec:
           httpGet:
             path: "/healthz"
             port: web
-            scheme: HTTPS
+            scheme: HTTP
           periodSeconds: 10
           timeoutSeconds: 3
         name: node
@@ -1641,7 +1414,7 @@ spec:
           httpGet:
             path: "/readyz"
             port: web
-            scheme: HTTPS
+            scheme: HTTP
           periodSeconds: 2
           timeoutSeconds: 3
         resizePolicy:
@@ -1665,7 +1438,7 @@ spec:
           httpGet:
             path: "/healthz"
             port: web
-            scheme: HTTPS
+            scheme: HTTP
           periodSeconds: 2
           timeoutSeconds: 3
         volumeMounts:
@@ -1678,9 +1451,6 @@ spec:
           readOnly: true
         - mountPath: "/voters"
           name: voters
-          readOnly: true
-        - mountPath: "/etc/paxos/tls"
-          name: paxos-tls
           readOnly: true
       enableServiceLinks: false
       imagePullSecrets:
@@ -1729,16 +1499,6 @@ spec:
       - name: voters
         secret:
           secretName: voters
-      - name: paxos-tls
-        projected:
-          defaultMode: 288
-          sources:
-          - secret:
-              name: everything-trust
-          - secret:
-              name: everything-web
-          - secret:
-              name: everything-acceptor4-tls
   updateStrategy:
     type: OnDelete
 ---
@@ -1746,7 +1506,7 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   annotations:
-    paxos.dev/applied-hash: dbbc41f041bdeb1f
+    paxos.dev/applied-hash: b743077ec869cc38
   labels:
     app.kubernetes.io/name: paxos-node
     app.kubernetes.io/instance: everything
@@ -1780,7 +1540,7 @@ spec:
         example.com/duty: orders
         example.com/note: "costs $5"
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: "tmp,scratch"
-        paxos.dev/template-hash: ea678609e0063cac
+        paxos.dev/template-hash: f0507bb73bedef83
       labels:
         app.kubernetes.io/name: paxos-node
         app.kubernetes.io/instance: everything
@@ -1792,7 +1552,6 @@ spec:
         example.com/role: orderer
         example.com/tier: store
         team: storage
-        paxos.dev/tls: enabled
     spec:
       affinity:
         nodeAffinity:
@@ -1834,6 +1593,8 @@ spec:
           value: "acceptor1=everything-acceptor1-0.everything-peers:7000,acceptor2=everything-acceptor2-0.everything-peers:7000,acceptor3=everything-acceptor3-0.everything-peers:7000,acceptor4=everything-acceptor4-0.everything-peers:7000"
         - name: PAXOS_PREFERRED_LEADERS
           value: "proposer2,proposer1"
+        - name: PAXOS_INSECURE
+          value: "true"
         - name: PAXOS_HEARTBEAT_MILLISECONDS
           value: "50"
         - name: PAXOS_ELECTION_MINIMUM_MILLISECONDS
@@ -1876,24 +1637,12 @@ spec:
           value: json
         - name: PAXOS_PAGE_SHOW_KEYS
           value: "true"
+        - name: PAXOS_PUBLIC_PAGES
+          value: "true"
         - name: PAXOS_METRICS_PORT
           value: "9090"
         - name: PAXOS_CLUSTER_NAME
           value: everything
-        - name: PAXOS_PEER_CERT_FILE
-          value: "/etc/paxos/tls/proposer$(POD_NUMBER).crt"
-        - name: PAXOS_PEER_KEY_FILE
-          value: "/etc/paxos/tls/proposer$(POD_NUMBER).key"
-        - name: PAXOS_PEER_TRUSTED_CA_FILE
-          value: "/etc/paxos/tls/nodes-ca.crt"
-        - name: PAXOS_CERT_FILE
-          value: "/etc/paxos/tls/server.crt"
-        - name: PAXOS_KEY_FILE
-          value: "/etc/paxos/tls/server.key"
-        - name: PAXOS_TRUSTED_CA_FILE
-          value: "/etc/paxos/tls/clients-ca.crt"
-        - name: PAXOS_WEB_PASSWORD_FILE
-          value: "/etc/paxos/tls/password"
         - name: TZ
           value: UTC
         - name: ROLE
@@ -1905,7 +1654,7 @@ spec:
           httpGet:
             path: "/healthz"
             port: web
-            scheme: HTTPS
+            scheme: HTTP
           periodSeconds: 10
           timeoutSeconds: 3
         name: node
@@ -1924,7 +1673,7 @@ spec:
           httpGet:
             path: "/readyz"
             port: web
-            scheme: HTTPS
+            scheme: HTTP
           periodSeconds: 2
           timeoutSeconds: 3
         resizePolicy:
@@ -1948,7 +1697,7 @@ spec:
           httpGet:
             path: "/healthz"
             port: web
-            scheme: HTTPS
+            scheme: HTTP
           periodSeconds: 2
           timeoutSeconds: 3
         volumeMounts:
@@ -1959,9 +1708,6 @@ spec:
           readOnly: true
         - mountPath: "/scratch"
           name: scratch
-        - mountPath: "/etc/paxos/tls"
-          name: paxos-tls
-          readOnly: true
       enableServiceLinks: false
       imagePullSecrets:
       - name: registry
@@ -2013,16 +1759,6 @@ spec:
       - emptyDir:
           sizeLimit: "1Mi"
         name: scratch
-      - name: paxos-tls
-        projected:
-          defaultMode: 288
-          sources:
-          - secret:
-              name: everything-trust
-          - secret:
-              name: everything-web
-          - secret:
-              name: everything-proposer-tls
   updateStrategy:
     type: OnDelete
 ---
@@ -2030,7 +1766,7 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   annotations:
-    paxos.dev/applied-hash: d7fab187732c51c8
+    paxos.dev/applied-hash: a2d795f9e4503447
   labels:
     app.kubernetes.io/name: paxos-node
     app.kubernetes.io/instance: everything
@@ -2065,7 +1801,7 @@ spec:
         example.com/note: "costs $5"
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: tmp
         paxos.dev/account-hash: "59c624a5f248bd1d"
-        paxos.dev/template-hash: cb0fae8c457505fb
+        paxos.dev/template-hash: e6db2c97a320f6fb
       labels:
         app.kubernetes.io/name: paxos-node
         app.kubernetes.io/instance: everything
@@ -2077,7 +1813,6 @@ spec:
         example.com/role: reader
         example.com/tier: store
         team: storage
-        paxos.dev/tls: enabled
     spec:
       affinity:
         nodeAffinity:
@@ -2123,6 +1858,8 @@ spec:
           value: "/data"
         - name: PAXOS_ACCEPTORS
           value: "acceptor1=everything-acceptor1-0.everything-peers:7000,acceptor2=everything-acceptor2-0.everything-peers:7000,acceptor3=everything-acceptor3-0.everything-peers:7000,acceptor4=everything-acceptor4-0.everything-peers:7000"
+        - name: PAXOS_INSECURE
+          value: "true"
         - name: PAXOS_HEARTBEAT_MILLISECONDS
           value: "50"
         - name: PAXOS_ELECTION_MINIMUM_MILLISECONDS
@@ -2165,24 +1902,12 @@ spec:
           value: json
         - name: PAXOS_PAGE_SHOW_KEYS
           value: "true"
+        - name: PAXOS_PUBLIC_PAGES
+          value: "true"
         - name: PAXOS_METRICS_PORT
           value: "9090"
         - name: PAXOS_CLUSTER_NAME
           value: everything
-        - name: PAXOS_PEER_CERT_FILE
-          value: "/etc/paxos/tls/learner$(POD_NUMBER).crt"
-        - name: PAXOS_PEER_KEY_FILE
-          value: "/etc/paxos/tls/learner$(POD_NUMBER).key"
-        - name: PAXOS_PEER_TRUSTED_CA_FILE
-          value: "/etc/paxos/tls/nodes-ca.crt"
-        - name: PAXOS_CERT_FILE
-          value: "/etc/paxos/tls/server.crt"
-        - name: PAXOS_KEY_FILE
-          value: "/etc/paxos/tls/server.key"
-        - name: PAXOS_TRUSTED_CA_FILE
-          value: "/etc/paxos/tls/clients-ca.crt"
-        - name: PAXOS_WEB_PASSWORD_FILE
-          value: "/etc/paxos/tls/password"
         - name: PAXOS_ARCHIVE
           value: "s3://backups/orders?endpoint=https://s3.example.com:9000&region=eu-west-1&addressing=virtual"
         - name: PAXOS_ARCHIVE_INTERVAL
@@ -2218,7 +1943,7 @@ spec:
           httpGet:
             path: "/healthz"
             port: web
-            scheme: HTTPS
+            scheme: HTTP
           periodSeconds: 10
           timeoutSeconds: 3
         name: node
@@ -2237,7 +1962,7 @@ spec:
           httpGet:
             path: "/readyz"
             port: web
-            scheme: HTTPS
+            scheme: HTTP
           periodSeconds: 2
           timeoutSeconds: 3
         resizePolicy:
@@ -2261,7 +1986,7 @@ spec:
           httpGet:
             path: "/healthz"
             port: web
-            scheme: HTTPS
+            scheme: HTTP
           periodSeconds: 2
           timeoutSeconds: 3
         volumeMounts:
@@ -2274,9 +1999,6 @@ spec:
           readOnly: true
         - mountPath: "/readers"
           name: readers
-        - mountPath: "/etc/paxos/tls"
-          name: paxos-tls
-          readOnly: true
         - mountPath: "/etc/paxos/archive-key-file"
           name: paxos-archive-key-file
         - mountPath: "/etc/paxos/archive-credentials"
@@ -2344,16 +2066,6 @@ spec:
             path: b
           name: readers
         name: readers
-      - name: paxos-tls
-        projected:
-          defaultMode: 288
-          sources:
-          - secret:
-              name: everything-trust
-          - secret:
-              name: everything-web
-          - secret:
-              name: everything-learner-tls
       - name: paxos-archive-key-file
         projected:
           defaultMode: 288
@@ -2419,7 +2131,7 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   annotations:
-    paxos.dev/applied-hash: "350e1a0ac012bfc4"
+    paxos.dev/applied-hash: "3b32df02d4be808e"
   labels:
     app.kubernetes.io/name: paxos-node
     app.kubernetes.io/instance: everything
@@ -2453,8 +2165,7 @@ spec:
         example.com/duty: opens
         example.com/note: "costs $5"
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: tmp
-        paxos.dev/initial-root: everything-root
-        paxos.dev/template-hash: "8ce21f085958947b"
+        paxos.dev/template-hash: "72a3afaa9117e0ab"
       labels:
         app.kubernetes.io/name: paxos-node
         app.kubernetes.io/instance: everything
@@ -2466,7 +2177,6 @@ spec:
         example.com/role: door
         example.com/tier: store
         team: storage
-        paxos.dev/tls: enabled
     spec:
       affinity:
         nodeAffinity:
@@ -2505,6 +2215,8 @@ spec:
           value: "$(POD_NAME).everything-peers.$(POD_NAMESPACE).svc"
         - name: PAXOS_ACCEPTORS
           value: "acceptor1=everything-acceptor1-0.everything-peers:7000,acceptor2=everything-acceptor2-0.everything-peers:7000,acceptor3=everything-acceptor3-0.everything-peers:7000,acceptor4=everything-acceptor4-0.everything-peers:7000"
+        - name: PAXOS_INSECURE
+          value: "true"
         - name: PAXOS_HEARTBEAT_MILLISECONDS
           value: "50"
         - name: PAXOS_ELECTION_MINIMUM_MILLISECONDS
@@ -2547,28 +2259,12 @@ spec:
           value: json
         - name: PAXOS_PAGE_SHOW_KEYS
           value: "true"
+        - name: PAXOS_PUBLIC_PAGES
+          value: "true"
         - name: PAXOS_METRICS_PORT
           value: "9090"
         - name: PAXOS_CLUSTER_NAME
           value: everything
-        - name: PAXOS_PEER_CERT_FILE
-          value: "/etc/paxos/tls/client$(POD_NUMBER).crt"
-        - name: PAXOS_PEER_KEY_FILE
-          value: "/etc/paxos/tls/client$(POD_NUMBER).key"
-        - name: PAXOS_PEER_TRUSTED_CA_FILE
-          value: "/etc/paxos/tls/nodes-ca.crt"
-        - name: PAXOS_CERT_FILE
-          value: "/etc/paxos/tls/server.crt"
-        - name: PAXOS_KEY_FILE
-          value: "/etc/paxos/tls/server.key"
-        - name: PAXOS_TRUSTED_CA_FILE
-          value: "/etc/paxos/tls/clients-ca.crt"
-        - name: PAXOS_WEB_PASSWORD_FILE
-          value: "/etc/paxos/tls/password"
-        - name: PAXOS_CLIENT_CERT_AUTH
-          value: "true"
-        - name: PAXOS_CLIENT_CERT_OPTIONAL
-          value: "true"
         - name: PAXOS_REPLICA_OF
           value: "https://etcd1:2379,https://etcd2:2379"
         - name: PAXOS_REPLICA_USER
@@ -2581,8 +2277,6 @@ spec:
           value: "/etc/paxos/replica/etcd-client/tls.key"
         - name: PAXOS_REPLICA_PASSWORD_FILE
           value: "/etc/paxos/replica/etcd-user/phrase"
-        - name: PAXOS_INITIAL_ROOT_PASSWORD_FILE
-          value: "/etc/paxos/root/password"
         - name: TZ
           value: UTC
         - name: ROLE
@@ -2602,7 +2296,7 @@ spec:
           httpGet:
             path: "/healthz"
             port: web
-            scheme: HTTPS
+            scheme: HTTP
           periodSeconds: 10
           timeoutSeconds: 3
         name: node
@@ -2624,7 +2318,7 @@ spec:
           httpGet:
             path: "/readyz"
             port: web
-            scheme: HTTPS
+            scheme: HTTP
           periodSeconds: 2
           timeoutSeconds: 3
         resizePolicy:
@@ -2648,7 +2342,7 @@ spec:
           httpGet:
             path: "/healthz"
             port: web
-            scheme: HTTPS
+            scheme: HTTP
           periodSeconds: 2
           timeoutSeconds: 3
         volumeMounts:
@@ -2659,9 +2353,6 @@ spec:
           readOnly: true
         - mountPath: "/doors"
           name: doors
-        - mountPath: "/etc/paxos/tls"
-          name: paxos-tls
-          readOnly: true
         - mountPath: "/etc/paxos/replica/etcd-ca"
           name: paxos-replica-1
           readOnly: true
@@ -2670,9 +2361,6 @@ spec:
           readOnly: true
         - mountPath: "/etc/paxos/replica/etcd-user"
           name: paxos-replica-3
-          readOnly: true
-        - mountPath: "/etc/paxos/root"
-          name: paxos-root
           readOnly: true
       enableServiceLinks: false
       imagePullSecrets:
@@ -2723,16 +2411,6 @@ spec:
       - name: doors
         persistentVolumeClaim:
           claimName: doors
-      - name: paxos-tls
-        projected:
-          defaultMode: 288
-          sources:
-          - secret:
-              name: everything-trust
-          - secret:
-              name: everything-web
-          - secret:
-              name: everything-client-tls
       - name: paxos-replica-1
         projected:
           defaultMode: 288
@@ -2765,14 +2443,5 @@ spec:
                 path: phrase
               name: etcd-user
               optional: true
-      - name: paxos-root
-        projected:
-          defaultMode: 288
-          sources:
-          - secret:
-              items:
-              - key: password
-                path: password
-              name: everything-root
   updateStrategy:
     type: OnDelete
