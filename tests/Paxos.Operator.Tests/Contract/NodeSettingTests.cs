@@ -20,6 +20,7 @@ public sealed class NodeSettingTests
     [
         "spec.consensus.autoCompactionRetention", "spec.consensus.replaceAfterSeconds", "spec.consensus.watchProgressNotifyInterval",
         "spec.consensus.maxTxnOps", "spec.consensus.maxRequestBytes", "spec.page.showKeys", "spec.consensus.quotaMebibytes",
+        "spec.page.public",
     ];
 
     public static TheoryData<string> Paths =>
@@ -36,6 +37,7 @@ public sealed class NodeSettingTests
         Assert.Equal(setting.FileKey, section switch
         {
             "consensus" => field.Name,
+            "page" when field.Name == "public" => "publicPages",
             "logging" => "log" + Capitalised(field.Name),
             _ => section + Capitalised(field.Name),
         });
@@ -119,17 +121,18 @@ public sealed class NodeSettingTests
         // Who a node is and how it is connected is what a platform decides, not the resource. Logins and ciphers keep their defaults.
         // A node finds its memory in the limit of its container, and volumes grow instead of giving up a copy.
         // The archive's settings are put together of several fields. Slow calls are logged from the default time on.
-        // The preferred leaders have a field, but only proposers get them.
+        // The preferred leaders have a field, but only proposers get them. Whether a node is insecure follows from TLS and users.
         Assert.Equal(
-            ["name", "role", "acceptors", "peers", "data", "listen-address", "advertise-address", "web-port", "client-ports",
+            ["name", "role", "acceptors", "peers", "data", "listen-address", "advertise-address", "web-port", "metrics-port", "client-ports",
                 "advertise-client-urls", "peer-port", "grpc-keepalive-interval", "grpc-keepalive-timeout", "cluster-id", "join-only",
                 "trim-with-fewer-copies", "preferred-leaders", "memory-mebibytes", "value-cache-mebibytes",
                 "warning-unary-request-duration",
                 .. ArchiveSettings.All.Select(setting => setting.Name),
                 .. ReplicaSettings.All.Select(setting => setting.Name),
+                "insecure", "tls-folder",
                 "cert-file", "key-file", "trusted-ca-file", "client-cert-auth", "client-cert-optional", "client-cert-allowed-hostname",
                 "client-crl-file", "peer-cert-file", "peer-key-file", "peer-trusted-ca-file", "peer-crl-file", "cluster-name",
-                "tls-min-version", "tls-max-version", "cipher-suites", "allow-plain", "web-password-file",
+                "tls-min-version", "tls-max-version", "cipher-suites", "allow-plain", "web-password-file", "cors", "allowed-hosts",
                 "initial-root-password-file", "auth-token-ttl", "auth-token-fixed", "anonymous-member-list", "bcrypt-cost", "config"],
             SettingTable.All.Select(setting => setting.Name).Except(said));
     }
