@@ -79,6 +79,7 @@ public sealed class ClosedClusterTests(ITestOutputHelper output) : RealHostsTest
         var (open, replica) = (new TestCluster(Testbed, "orders"), new TestCluster(Testbed, "copy"));
         await open.ApplyAsync(Manifests.Open("orders", Versions));
         await open.UntilReadyAsync();
+        Assert.Equal("OK", await open.PutAsync(tls: null, "before"));
         await replica.ApplyAsync(Versions, Combined, """replicaOf: {endpoints: ["http://orders-client:6001"]}""");
         await replica.UntilReadyAsync();
         var tls = await replica.LoadAsync("copy-trust");
