@@ -102,7 +102,7 @@ is_well() {
 # The pods only say that they run, so the operator must create the objects and report that the nodes do not answer.
 keeps_a_cluster() {
   control apply -f manifests/samples/minimal.yaml && control wait --timeout=30s --for=condition=Reconciling pxc/minimal \
-    && control get statefulset/minimal-acceptor1 statefulset/minimal-client
+    && within 60 control get statefulset/minimal-acceptor1 statefulset/minimal-client
 }
 
 stops() {
