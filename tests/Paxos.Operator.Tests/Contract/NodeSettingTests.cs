@@ -123,7 +123,8 @@ public sealed class NodeSettingTests
         // The archive's settings are put together of several fields. Slow calls are logged from the default time on.
         // The preferred leaders have a field, but only proposers get them. Whether a node is insecure follows from TLS and users.
         Assert.Equal(
-            ["name", "role", "acceptors", "peers", "data", "listen-address", "advertise-address", "web-port", "metrics-port", "client-ports",
+            ["name", "role", "acceptors", "peers", "data", "listen-address", "advertise-address", "web-port", "metrics-port",
+                "client-ports",
                 "advertise-client-urls", "peer-port", "grpc-keepalive-interval", "grpc-keepalive-timeout", "cluster-id", "join-only",
                 "trim-with-fewer-copies", "preferred-leaders", "memory-mebibytes", "value-cache-mebibytes",
                 "warning-unary-request-duration",
