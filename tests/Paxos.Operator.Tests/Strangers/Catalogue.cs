@@ -152,7 +152,7 @@ internal sealed partial class Catalogue
         }
     }
 
-    // Whether a command deploys a sample, a chart, or its page's resource as it is, which are all in the list; or its reader's file.
+    // Whether a command deploys its reader's file, or one of the list as it is: a sample, a chart, or its page's resource.
     private bool UsesOnlyFiles(string page, string command)
     {
         if (command.Contains("--set", StringComparison.Ordinal) || command.Contains("--values", StringComparison.Ordinal))
@@ -180,7 +180,8 @@ internal sealed partial class Catalogue
     private static partial Regex NodeCommand();
 
     [GeneratedRegex(
-        @"run\.sh(?! (stop|status))|local up|swarm (deploy|recover|generate .*--output-file)|docker (run|compose .*up|stack deploy|service create)|podman "
+        @"run\.sh(?! (stop|status))|local up|swarm (deploy|recover|generate .*--output-file)|"
+        + @"docker (run|compose .*up|stack deploy|service create)|podman "
         + @"|helm (install|upgrade)|kubectl .*(apply|create -f)|systemctl (enable|start|restart)|^\w+=\S+ .*(paxos-node|etcd) ")]
     private static partial Regex ToolCommand();
 
