@@ -28,6 +28,7 @@ auth:
   peer: {secureTransport: true, existingSecret: tls}
 archive: {url: "s3://backups/store?endpoint=http://$S3&region=us-east-1", credentialsSecret: s3, interval: ${ARCHIVE_SECONDS}s}
 persistence: {size: 2Gi}
+networkPolicy: {namespaces: []}
 VALUES
   within 60 curl --silent --fail "http://$S3/minio/health/cluster"
 }
