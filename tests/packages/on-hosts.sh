@@ -48,7 +48,8 @@ manifests_serve() {
 operators_chart_serves() {
   install_chart paxos-operator paxos-operator --namespace paxos-system --create-namespace --wait && apply_published combined.yaml \
     && kubectl wait --for condition=Ready pxc/combined --timeout 5m \
-    && serves_soon "$PROGRAMS/paxosctl/paxosctl" --endpoints combined-client.default:6001
+    && "$PROGRAMS/paxosctl/paxosctl" operator connect combined --endpoints combined-client.default:6001 \
+    && serves_soon "$PROGRAMS/paxosctl/paxosctl" && "$PROGRAMS/paxosctl/paxosctl" operator disconnect combined
 }
 
 test_operator() {
