@@ -91,6 +91,7 @@ public sealed class ClosedClusterTests(ITestOutputHelper output) : RealHostsTest
         Assert.Contains("spec.insecure", failure, StringComparison.Ordinal);
 
         // Until its promotion, only a certificate opens the replica to its source's way back.
+        await replica.PatchAsync("""{"replicaOf": {"promote": false}}""");
         await replica.PatchAsync("""{"auth": {"enabled": true, "users": [{"name": "back", "roles": ["root"], "certificate": true}]}}""");
         await replica.UntilReadyAsync();
         await open.PatchAsync("""
