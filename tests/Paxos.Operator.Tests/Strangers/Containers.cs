@@ -15,7 +15,7 @@ internal static partial class Containers
         var (resource, stack) = (Path.Combine(site.Folder, "cluster.yaml"), Path.Combine(site.Folder, "stack.yml"));
         await File.WriteAllTextAsync(resource, text);
         var (exitCode, said) = await Shell.TryAsync(
-            "sh", "-c", """ "$0" swarm generate -f "$1" > "$2" """, IsolatedHost.Paxosctl, resource, stack);
+            "sh", "-c", """ XDG_CONFIG_HOME=$3 "$0" swarm generate -f "$1" > "$2" """, IsolatedHost.Paxosctl, resource, stack, site.Folder);
         if (exitCode == 2 && said.Contains(" for Swarm", StringComparison.Ordinal))
         {
             return [];
