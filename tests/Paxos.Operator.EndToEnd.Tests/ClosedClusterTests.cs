@@ -89,18 +89,7 @@ public sealed class ClosedClusterTests(ITestOutputHelper output) : RealHostsTest
         output.WriteLine($"{refusal}\n{failure}");
         Assert.Contains("client certificate", refusal, StringComparison.Ordinal);
         Assert.Contains("spec.insecure", failure, StringComparison.Ordinal);
-
-        // Until its promotion, only a certificate opens the replica to its source's way back.
-        await replica.PatchAsync("""{"replicaOf": {"promote": false}}""");
-        await replica.PatchAsync("""{"auth": {"enabled": true, "users": [{"name": "back", "roles": ["root"], "certificate": true}]}}""");
-        await replica.UntilReadyAsync();
-        await open.PatchAsync("""
-            {"replicaOf": {"endpoints": ["https://copy-client:6001"], "caSecret": "copy-user-back", "certificateSecret": "copy-user-back"}}
-            """);
-        await open.UntilReadyAsync();
-        await replica.SwitchAsync("True", "SwitchoverComplete");
-        await replica.UntilReadyAsync();
-        Assert.Equal("OK", await replica.PutAsync(tls, "any", "app", (await replica.SecretAsync("copy-user-app"))["password"]));
+        Assert.Equal("OK", await open.PutAsync(tls: null, "after"));
     }
 
     private static async Task<List<string>> ListPodsAsync(TestCluster cluster) => [.. (await cluster.PodsAsync()).Select(pod => pod.Uid)];

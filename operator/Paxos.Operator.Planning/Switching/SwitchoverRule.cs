@@ -106,7 +106,8 @@ internal sealed class SwitchoverRule(ClusterView view, SwitchoverEvidence eviden
     {
         { Security.IsByDefault: false } => null,
         _ when view.Observed.Access?.State is { IsEnabled: false } =>
-            "the source has no users. Give it users, or set spec.insecure: true, or confirm with spec.auth.enabled: true",
+            "the source has no users. Give it users, or set spec.insecure: true"
+                + (evidence.Replica!.SourceIsEtcd ? ", or confirm with spec.auth.enabled: true" : ""),
         { Spec.Tls.Clients: ClientTls.Required } when Spec!.Endpoints.All(url => url.StartsWith("http:", StringComparison.Ordinal)) =>
             "the source speaks plaintext. Set spec.tls.clients: Optional, or confirm with spec.auth.enabled: true",
         _ => null,
