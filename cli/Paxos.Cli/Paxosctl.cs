@@ -17,6 +17,7 @@ using Paxos.Cli.Etcdctl.Watching;
 using Paxos.Cli.Etcdutl;
 using Paxos.Cli.Failures;
 using Paxos.Cli.Inspecting;
+using Paxos.Cli.Issuing;
 using Paxos.Cli.Local;
 using Paxos.Cli.Operator;
 using Paxos.Cli.Output;
@@ -26,7 +27,6 @@ using Paxos.Cli.Rescuing;
 using Paxos.Cli.Shell;
 using Paxos.Cli.Streams;
 using Paxos.Cli.Swarm;
-using Paxos.Cli.Tls;
 using Paxos.Swarm.Rollout;
 
 namespace Paxos.Cli;

@@ -1,5 +1,6 @@
 using Paxos.Cli.CommandLine;
 using Paxos.Cli.Commands;
+using Paxos.Cli.Connections;
 using Paxos.Cli.Output;
 using Paxos.Cli.Tls;
 using Paxos.Operator.Api.Nodes;

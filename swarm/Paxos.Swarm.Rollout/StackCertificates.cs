@@ -3,6 +3,7 @@ using System.Net;
 using System.Security.Cryptography;
 using System.Text;
 using Paxos.Cli.Commands;
+using Paxos.Cli.Connections;
 using Paxos.Cli.Failures;
 using Paxos.Cli.Security;
 using Paxos.Cli.Tls;

@@ -1,9 +1,9 @@
 using System.CommandLine;
 using Paxos.Cli.CommandLine;
+using Paxos.Cli.Connections;
 using Paxos.Cli.Failures;
 using Paxos.Cli.Security;
 using Paxos.Cli.Streams;
-using Paxos.Cli.Tls;
 
 namespace Paxos.Cli.Commands;
 

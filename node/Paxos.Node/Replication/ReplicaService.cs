@@ -60,9 +60,13 @@ internal sealed class ReplicaService(
         using var successor = new SourceClient(options.Replica);
         var target = new SourceIdentity(ReplicaRequests.JoinUrls(request.ClientUrls), request.ClusterId, store.Cluster.Id);
         var probe = await new SourceInquiry(feeder, successor, target).ProbeAsync(2 * MemberChecks.Timeout);
+
+        // Once fenced, this cluster would refuse its successor too, which could then neither finish nor undo the switchover.
+        var (_, access) = await ReadAsNodeAsync(context);
+        var wouldRefuseAll = feeder.Options.LacksCertificateCheck && !access.State.IsEnabled;
         return new()
         {
-            Failure = probe.Failure?.Detail ?? "",
+            Failure = probe.Failure?.Detail ?? (wouldRefuseAll ? $"as a replica it {Feeder.CertificateAdvice}" : ""),
             LacksReplicaOf = feeder.Options.Source.Length == 0,
             RestoresItself = feeder.Use(it => it.RestoresItself),
         };

@@ -3,7 +3,6 @@ using Paxos.Operator.Api;
 using Paxos.Operator.Api.Nodes;
 using Paxos.Operator.Api.Resource;
 using Paxos.Operator.Planning.Observing;
-using Paxos.Operator.Planning.Teams;
 
 namespace Paxos.Operator.Planning.Issuing;
 

@@ -2,7 +2,6 @@ using System.Security.Cryptography;
 using System.Text;
 using Paxos.Operator.Api.Resource;
 using Paxos.Operator.Planning.Observing;
-using Paxos.Operator.Planning.Teams;
 
 namespace Paxos.Operator.Planning.Issuing;
 

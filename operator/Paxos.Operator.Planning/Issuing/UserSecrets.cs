@@ -4,7 +4,6 @@ using Paxos.Operator.Api.Resource;
 using Paxos.Operator.Planning.Actions;
 using Paxos.Operator.Planning.Objects;
 using Paxos.Operator.Planning.Observing;
-using Paxos.Operator.Planning.Teams;
 
 namespace Paxos.Operator.Planning.Issuing;
 

@@ -1,5 +1,6 @@
 using Paxos.Cli;
 using Paxos.Cli.CommandLine;
+using Paxos.Cli.Connections;
 using Paxos.Cli.Streams;
 using Paxos.Cli.Tls;
 

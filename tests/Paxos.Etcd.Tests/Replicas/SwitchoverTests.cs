@@ -87,6 +87,24 @@ public sealed class SwitchoverTests
     }
 
     [Fact]
+    public async Task A_source_that_would_refuse_its_successor_is_not_fenced()
+    {
+        await using var east = new PaxosSite();
+        await using var west = new PaxosSite();
+        var files = new ClusterTls($"{east.Folder}/way-back");
+        files.As("root");
+        east.Variables["PAXOS_REPLICA_CERT_FILE"] = files.Files.User("root").CertificateFile;
+        east.Variables["PAXOS_REPLICA_KEY_FILE"] = files.Files.User("root").KeyFile;
+        await east.StartAsync();
+        await east.RunAsync("put a 1");
+        await west.ReplicateAsync(east);
+
+        await west.AssertRefusesAsync("replica switchover --yes", "as a replica it serves nobody");
+
+        await east.RunAsync("put a 2");
+    }
+
+    [Fact]
     public async Task After_a_disaster_only_force_promotes_and_the_old_source_is_superseded()
     {
         await using var east = new PaxosSite();

@@ -32,6 +32,7 @@ public sealed class HealthReportTests
         .. Samples.Select(it => it.Report),
         new() { HasAskedPartner = true },
         new() { HasRestoreSource = true },
+        new() { AdmitsAnybody = true },
         new() { StartWait = Protocol.Lifecycle.StartDecision.WaitForRescue },
         new() { TrimCopies = 2, DiskForecastBytes = 300 << 20 },
         new() { IsLearnerBusy = true, CostlyCaller = "the user zoë" },

@@ -1,5 +1,6 @@
 using System.Runtime.Versioning;
 using System.Text.Json.Nodes;
+using Paxos.Cli.Connections;
 using Paxos.Cli.Tls;
 using Paxos.Operator.Api.Resource;
 using Paxos.Swarm.Rollout.Planning;

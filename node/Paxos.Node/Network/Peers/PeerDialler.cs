@@ -31,7 +31,7 @@ internal sealed class PeerDialler(NodeCertificates certificates, OpenConnections
         string name, string address, TimeSpan connectTimeout, CancellationToken cancellationToken)
     {
         PeerHandshake? handshake = null;
-        var findPass = () => self.Passes.Find(name);
+        var findPass = () => name == self.Name ? self.Passes.Own : self.Passes.Find(name);
         try
         {
             // The scheme stays http because the channel gets a stream that is encrypted already.

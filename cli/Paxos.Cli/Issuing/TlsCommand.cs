@@ -4,8 +4,9 @@ using Paxos.Cli.Commands;
 using Paxos.Cli.Failures;
 using Paxos.Cli.Output;
 using Paxos.Cli.Security;
+using Paxos.Cli.Tls;
 
-namespace Paxos.Cli.Tls;
+namespace Paxos.Cli.Issuing;
 
 /// <summary><c>tls create|show|renew</c>: a cluster's CAs and certificates in a folder.</summary>
 /// <param name="defaultNodes">The nodes of a new folder where none are named.</param>

@@ -1,10 +1,11 @@
 using System.Text.Json.Nodes;
 using Paxos.Cli.CommandLine;
 using Paxos.Cli.Output;
+using Paxos.Cli.Tls;
 using Paxos.Operator.Api;
 using Paxos.Operator.Api.Certificates;
 
-namespace Paxos.Cli.Tls;
+namespace Paxos.Cli.Issuing;
 
 /// <summary>A certificate in a file, and whether it can be used.</summary>
 /// <param name="Facts">The certificate's parsed fields.</param>

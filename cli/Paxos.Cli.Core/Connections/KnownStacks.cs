@@ -1,10 +1,10 @@
 using System.Globalization;
 using System.Net.Sockets;
 using Paxos.Cli.CommandLine;
-using Paxos.Cli.Connections;
 using Paxos.Cli.Security;
+using Paxos.Cli.Tls;
 
-namespace Paxos.Cli.Tls;
+namespace Paxos.Cli.Connections;
 
 /// <summary>
 /// The TLS folders of the Swarm stacks that this user has deployed or generated, with their published client ports. The list holds no

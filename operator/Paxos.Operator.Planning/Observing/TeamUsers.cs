@@ -1,8 +1,7 @@
 using Paxos.Operator.Api;
 using Paxos.Operator.Api.Resource;
-using Paxos.Operator.Planning.Observing;
 
-namespace Paxos.Operator.Planning.Teams;
+namespace Paxos.Operator.Planning.Observing;
 
 /// <summary>The names and marks of users who name a namespace. Such a namespace is a team.</summary>
 internal static class TeamUsers

@@ -5,7 +5,7 @@ using Paxos.Api.Text;
 using Paxos.Cli.Failures;
 using Paxos.Operator.Api.Nodes;
 
-namespace Paxos.Cli.Tls;
+namespace Paxos.Cli.Issuing;
 
 /// <summary>Checks the names that go into certificates and name their files.</summary>
 internal static partial class TlsNames
