@@ -1,5 +1,6 @@
 using System.Globalization;
 using Paxos.Operator.Api.Nodes;
+using Paxos.Operator.Api.Reading;
 using Paxos.Operator.Api.Resource;
 using Paxos.Operator.Api.Validation;
 
@@ -26,7 +27,7 @@ internal static class StackGenerator
         var swarm = cluster.Spec.Swarm;
         return new StackPlan(
             cluster.Metadata.Name,
-            hasErrors ? [] : Services(ClusterDefaults.Apply(cluster), currentWebPorts ?? NoWebPorts),
+            hasErrors ? [] : Services(EffectiveSpec.Apply(cluster), currentWebPorts ?? NoWebPorts),
             [
                 ("encrypted", swarm.EncryptNetwork ? "true" : null),
                 ("com.docker.network.driver.mtu", swarm.Mtu?.ToString(CultureInfo.InvariantCulture)),

@@ -1,5 +1,6 @@
 using Paxos.Operator.Api;
 using Paxos.Operator.Api.Nodes;
+using Paxos.Operator.Api.Reading;
 using Paxos.Operator.Api.Resource;
 
 namespace Paxos.Swarm;
@@ -30,7 +31,7 @@ internal static class StackMarks
     /// <summary>What services without the label have. Without users, it is the record of a resource without <c>spec.auth</c>.</summary>
     public static SecurityRecord Implied(bool hasTls, bool hasUsers) => hasUsers
         ? SecurityRecord.Of(hasTls, hasUsers)
-        : ClusterDefaults.Apply(new(), ClusterDefaults.Fixed, SecurityRecord.Of(hasTls, hasUsers)).Security!.Record;
+        : EffectiveSpec.Apply(new(), ClusterDefaults.Fixed, SecurityRecord.Of(hasTls, hasUsers)).Security!.Record;
 
     /// <summary>Returns a stack whose users are being switched on or off. Until that is done, its labels record what it had.</summary>
     public static StackPlan WhileUsersSwitch(this StackPlan stack, string former)

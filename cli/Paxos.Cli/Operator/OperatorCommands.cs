@@ -3,7 +3,7 @@ using Paxos.Cli.CommandLine;
 using Paxos.Cli.Commands;
 using Paxos.Cli.Failures;
 using Paxos.Operator.Api.Definition;
-using Paxos.Operator.Api.Nodes;
+using Paxos.Operator.Api.Reading;
 using Paxos.Operator.Planning.Objects;
 
 namespace Paxos.Cli.Operator;
@@ -27,7 +27,7 @@ internal static class OperatorCommands
         var command = new Command("render", "Prints every object that the operator would apply for a new PaxosCluster.") { file };
         return binder.Bind(command, async (parsed, context, cancellationToken) =>
         {
-            var cluster = ClusterDefaults.Apply(await ResourceFile.ReadAsync(context, parsed.GetRequiredValue(file), cancellationToken));
+            var cluster = EffectiveSpec.Apply(await ResourceFile.ReadAsync(context, parsed.GetRequiredValue(file), cancellationToken));
             if (cluster.Security!.Errors is [var error, ..])
             {
                 throw CommandFailure.Usage(error.Text);

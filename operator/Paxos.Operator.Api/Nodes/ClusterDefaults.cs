@@ -32,17 +32,9 @@ internal static class ClusterDefaults
     public static int CopiesFor(ClusterSpec spec) => Math.Max(2, (spec.Acceptors.Replicas + 1) / 2);
 
     /// <param name="recorded">Null to keep what the status has, or else to take the cluster for a new one.</param>
-    /// <param name="security">Likewise, for <see cref="ClusterSecurity"/>, which decides only once for a resource.</param>
-    public static PaxosCluster Apply(PaxosCluster cluster, string? recorded = null, SecurityRecord? security = null)
+    public static PaxosCluster Apply(PaxosCluster cluster, string? recorded = null)
     {
         var defaults = recorded ?? cluster.Status.Defaults ?? ForNew(cluster.Spec);
-        if (cluster.Security is null)
-        {
-            security ??= SecurityRecord.Parse(cluster.Status.Security?.Record)
-                ?? (cluster.Status.Initialized == true ? SecurityRecord.Of(hasTls: false, hasUsers: false) : null);
-            cluster = ClusterSecurity.Apply(cluster, security, closesNew: defaults != Fixed);
-        }
-
         var spec = defaults == Fixed ? WithFixedSizes(cluster.Spec) : cluster.Spec;
         spec = spec with { Acceptors = spec.Acceptors with { Resources = Fit(spec.Acceptors, holdsStore: spec.IsCombined) } };
         spec = spec.IsCombined ? spec : spec with

@@ -1,7 +1,6 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using Paxos.Api.Yaml;
-using Paxos.Operator.Api.Nodes;
 using Paxos.Operator.Api.Resource;
 
 namespace Paxos.Operator.Api.Reading;
@@ -38,7 +37,7 @@ public static class ApiReader
 
     /// <summary>Reads a resource with what it leaves out filled in from its status, for programs that do not see its claims.</summary>
     /// <exception cref="JsonException">The status has a wrong form.</exception>
-    public static PaxosCluster ReadEffective(JsonObject resource) => ClusterDefaults.Apply(Read(resource).Cluster);
+    public static PaxosCluster ReadEffective(JsonObject resource) => EffectiveSpec.Apply(Read(resource).Cluster);
 
     // The positions are synthetic; they only keep the findings in field order.
     internal static DocumentMapping ToDocument(JsonObject root)

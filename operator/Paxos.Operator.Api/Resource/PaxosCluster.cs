@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using Paxos.Operator.Api.Nodes;
 using Paxos.Operator.Api.Schema;
 
 namespace Paxos.Operator.Api.Resource;
@@ -40,8 +39,8 @@ public sealed record PaxosCluster
     /// <summary>The status, which only the operator writes. A resource that was read from a file has none.</summary>
     public ClusterStatus Status { get; init; } = new();
 
-    /// <summary>What <see cref="ClusterDefaults.Apply"/> has decided about TLS and users; null in a spec as it was written.</summary>
-    internal ClusterSecurity? Security { get; init; }
+    /// <summary>What was decided about TLS and users; null in a spec as it was written.</summary>
+    internal SecurityDecision? Security { get; init; }
 }
 
 public sealed record ClusterMetadata

@@ -2,6 +2,7 @@ using Paxos.Node.Protos;
 using Paxos.Operator.Api;
 using Paxos.Operator.Api.Nodes;
 using Paxos.Operator.Api.Resource;
+using Paxos.Operator.Planning.Objects;
 using Paxos.Operator.Planning.Observing;
 
 namespace Paxos.Operator.Planning.Issuing;

@@ -1,6 +1,7 @@
 using System.Security.Cryptography;
 using System.Text;
 using Paxos.Operator.Api.Resource;
+using Paxos.Operator.Planning.Objects;
 using Paxos.Operator.Planning.Observing;
 
 namespace Paxos.Operator.Planning.Issuing;

@@ -118,8 +118,8 @@ internal sealed class UserSecrets(ClusterView view, Authority clients, PlanBuild
     private SecretPart GeneratedPasswordOf(AuthUser user, string name)
     {
         var own = secrets.Own(name);
-        var hasMoved = TeamUsers.IsOfFormerTeam(own, user);
-        if (!hasMoved && !TeamUsers.IsOfFormerTeam(InheritedSecrets.Find(view, name), user))
+        var hasMoved = TeamUsers.IsFormerTeam(own?.Text(TeamUsers.NamespaceKey), user);
+        if (!hasMoved && !TeamUsers.IsFormerTeam(InheritedSecrets.Find(view, name)?.Text(TeamUsers.NamespaceKey), user))
         {
             return writes.KeepOrCreatePassword(name);
         }

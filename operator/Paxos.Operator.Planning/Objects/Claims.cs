@@ -2,6 +2,7 @@ using System.Globalization;
 using k8s.Models;
 using Paxos.Operator.Api;
 using Paxos.Operator.Api.Nodes;
+using Paxos.Operator.Api.Reading;
 using Paxos.Operator.Api.Resource;
 
 namespace Paxos.Operator.Planning.Objects;

@@ -2,6 +2,7 @@ using System.Text.Json.Nodes;
 using k8s;
 using k8s.Models;
 using Paxos.Operator.Api.Nodes;
+using Paxos.Operator.Api.Reading;
 using Paxos.Operator.Api.Resource;
 using Paxos.Operator.Api.Yaml;
 
@@ -38,7 +39,7 @@ public static class DesiredObjects
     internal static IReadOnlyList<IKubernetesObject<V1ObjectMeta>> Build(
         PaxosCluster cluster, string? clusterId, int? learners, AcceptorLayout? layout, PodSecurity? security, string? operatorNamespace)
     {
-        cluster = ClusterDefaults.Apply(cluster);
+        cluster = EffectiveSpec.Apply(cluster);
         layout ??= AcceptorLayout.ForNew(cluster);
         var pods = security ?? PodSecurity.Of(cluster.Spec);
         var objects = new List<IKubernetesObject<V1ObjectMeta>>(ServiceAccounts.Build(cluster));

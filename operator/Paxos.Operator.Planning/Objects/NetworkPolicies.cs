@@ -3,7 +3,6 @@ using k8s.Models;
 using Paxos.Operator.Api;
 using Paxos.Operator.Api.Nodes;
 using Paxos.Operator.Api.Resource;
-using Paxos.Operator.Planning.Observing;
 
 namespace Paxos.Operator.Planning.Objects;
 

@@ -4,7 +4,6 @@ using Paxos.Operator.Api;
 using Paxos.Operator.Api.Nodes;
 using Paxos.Operator.Api.Resource;
 using Paxos.Operator.Planning.Objects;
-using Paxos.Operator.Planning.Rules;
 
 namespace Paxos.Operator.Planning.Observing;
 
@@ -40,7 +39,7 @@ public sealed partial class ClusterView
 
         PodsCreateRoot = RootSecretMount.IsWanted(cluster, observed);
         var security = new PodSecurity(TlsStage, PodsCreateRoot, HasUsers: PodsCreateRoot || cluster.Security!.Record.Auth.Enabled);
-        var forPods = cluster with { Status = status, Spec = ExposureRule.Restrict(cluster, observed) };
+        var forPods = cluster with { Status = status, Spec = ServiceExposure.Restrict(cluster, observed) };
         var layout = Membership.Layout with { FirstLearner = Learners.First };
         Desired = DesiredObjects.Build(
             RecoveryPods.WithSource(forPods, Recovery), ClusterId, Learners.Replicas, layout, security, observed.OperatorNamespace);

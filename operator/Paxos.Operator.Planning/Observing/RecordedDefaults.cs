@@ -1,6 +1,7 @@
 using k8s.Models;
 using Paxos.Operator.Api;
 using Paxos.Operator.Api.Nodes;
+using Paxos.Operator.Api.Reading;
 using Paxos.Operator.Api.Resource;
 using Paxos.Operator.Planning.Objects;
 
@@ -19,13 +20,13 @@ internal static class RecordedDefaults
         if (!Exists(cluster, observed))
         {
             var blank = cluster with { Status = cluster.Status with { Security = null } };
-            return ClusterDefaults.Apply(blank, ClusterDefaults.ForNew(cluster.Spec));
+            return EffectiveSpec.Apply(blank, ClusterDefaults.ForNew(cluster.Spec));
         }
 
         var defaults = marked ?? cluster.Status.Defaults ?? ClusterDefaults.Fixed;
         if (cluster.Security is not null)
         {
-            return ClusterDefaults.Apply(cluster, defaults);
+            return EffectiveSpec.Apply(cluster, defaults);
         }
 
         var before = FindRecord(cluster, observed) ?? Infer(observed);
@@ -37,7 +38,7 @@ internal static class RecordedDefaults
             before = before with { Auth = new() { Enabled = true } };
         }
 
-        var applied = ClusterDefaults.Apply(cluster, defaults, before);
+        var applied = EffectiveSpec.Apply(cluster, defaults, before);
         return applied with { Security = applied.Security! with { Record = Confirm(applied.Security.Record, before, hasUsers, observed) } };
     }
 
@@ -75,7 +76,7 @@ internal static class RecordedDefaults
         .ThenByDescending(claim => claim.CreationTimestamp())
         .Select(claim => claim.GetAnnotation(SecurityRecord.Mark))
         .Prepend(cluster.Status.Security?.Record)
-        .Select(SecurityRecord.Parse)
+        .Select(SecurityRecordText.Parse)
         .FirstOrDefault(record => record is not null);
 
     // Root's Secret exists while the operator keeps authentication enabled.

@@ -3,6 +3,7 @@ using Paxos.Operator.Api.Nodes;
 using Paxos.Operator.Api.Resource;
 using Paxos.Operator.Planning.Actions;
 using Paxos.Operator.Planning.Issuing;
+using Paxos.Operator.Planning.Objects;
 using Paxos.Operator.Planning.Observing;
 
 namespace Paxos.Operator.Planning.Rules;
@@ -62,7 +63,7 @@ internal static class AccessRule
         var applicableUsers = auth.Users
             .Where(user => passwords.ByUser.ContainsKey(TeamUsers.LoginOf(user)) || state.Users.ContainsKey(TeamUsers.LoginOf(user)))
             .Where(user => user.Ensure == UserPresence.Absent
-                || !TeamUsers.IsOfFormerTeam(secrets.Own(secrets.Names.OfUser(user.Name)), user));
+                || !TeamUsers.IsFormerTeam(secrets.Own(secrets.Names.OfUser(user.Name))?.Text(TeamUsers.NamespaceKey), user));
         AdviseOnUsersOfOthers(view, state, plan);
         if (ListChanges(view, state, auth with { Users = [.. applicableUsers] }) is { Count: > 0 } changes)
         {

@@ -4,6 +4,7 @@ using Paxos.Operator.Api.Nodes;
 using Paxos.Operator.Api.Resource;
 using Paxos.Operator.Planning.Actions;
 using Paxos.Operator.Planning.Issuing;
+using Paxos.Operator.Planning.Objects;
 using Paxos.Operator.Planning.Observing;
 using Paxos.Operator.Runtime;
 

@@ -1,5 +1,6 @@
 using Paxos.Cli.Failures;
 using Paxos.Operator.Api.Nodes;
+using Paxos.Operator.Api.Reading;
 using Paxos.Operator.Api.Resource;
 using Paxos.Swarm.Rollout.Docker;
 

@@ -1,5 +1,6 @@
 using Paxos.Cli.Failures;
 using Paxos.Operator.Api.Nodes;
+using Paxos.Operator.Api.Reading;
 using Paxos.Operator.Api.Resource;
 using Paxos.Swarm.Rollout.Docker;
 
@@ -20,7 +21,7 @@ internal static class StackDefaults
         var defaults = known?.Defaults ?? ReadMark(observed, ClusterDefaults.Mark)
             ?? (isNew ? ClusterDefaults.ForNew(cluster.Spec) : ClusterDefaults.Fixed);
         var former = isNew ? null : ReadSecurity(cluster, observed, known);
-        var applied = ClusterDefaults.Apply(cluster, defaults, former);
+        var applied = EffectiveSpec.Apply(cluster, defaults, former);
         return applied.Security!.Errors is [_, ..] errors
             ? throw CommandFailure.Usage($"{string.Join(' ', errors.Select(error => error.Text))} Nothing was changed.")
             : (applied, former);
@@ -33,13 +34,13 @@ internal static class StackDefaults
     // Services come first, because a generated file changes them without the record.
     private static SecurityRecord ReadSecurity(PaxosCluster cluster, StackObservation observed, StackRecord? known)
     {
-        var marked = SecurityRecord.Parse(ReadMark(observed, SecurityRecord.Mark));
+        var marked = SecurityRecordText.Parse(ReadMark(observed, SecurityRecord.Mark));
         if (observed.Services.Count > 0)
         {
             return marked ?? Infer(observed.Services);
         }
 
-        return SecurityRecord.Parse(known?.Security) ?? marked ?? Infer(cluster, hadTls: known?.Credentials is not null);
+        return SecurityRecordText.Parse(known?.Security) ?? marked ?? Infer(cluster, hadTls: known?.Credentials is not null);
     }
 
     private static SecurityRecord Infer(IReadOnlyList<StackService> services)

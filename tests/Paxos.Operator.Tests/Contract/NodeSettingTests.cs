@@ -1,6 +1,7 @@
 using System.Globalization;
 using Paxos.Node.Settings;
 using Paxos.Operator.Api.Nodes;
+using Paxos.Operator.Api.Reading;
 using Paxos.Operator.Api.Resource;
 using Paxos.Operator.Api.Schema;
 using Paxos.Operator.Tests.Api;
@@ -171,7 +172,7 @@ public sealed class NodeSettingTests
     }
 
     private static IReadOnlyList<(string Setting, string Value)> SettingsOf(string lines) =>
-        NodeSettings.For(ClusterDefaults.Apply(Samples.Valid(Samples.With(lines))));
+        NodeSettings.For(EffectiveSpec.Apply(Samples.Valid(Samples.With(lines))));
 
     private static string Capitalised(string name) => char.ToUpperInvariant(name[0]) + name[1..];
 

@@ -1,6 +1,7 @@
 using k8s.Models;
 using Paxos.Operator.Api.Access;
 using Paxos.Operator.Api.Nodes;
+using Paxos.Operator.Api.Reading;
 using Paxos.Operator.Api.Resource;
 using Paxos.Operator.Planning.Actions;
 
@@ -20,7 +21,7 @@ public sealed class ClosedClusterTests
     [MemberData(nameof(SampleFiles))]
     public void Every_sample_is_closed_and_has_a_user(string file)
     {
-        var spec = ClusterDefaults.Apply(Api.Samples.Valid(Api.Samples.Read(file))).Spec;
+        var spec = EffectiveSpec.Apply(Api.Samples.Valid(Api.Samples.Read(file))).Spec;
 
         Assert.False(spec.IsOpen);
         Assert.NotEmpty(spec.Auth.PresentUsers);
@@ -148,7 +149,7 @@ public sealed class ClosedClusterTests
 
         Assert.Equal("TLS", RunWith(simulation, "0.9.0", "insecure: true"));
 
-        Assert.Contains(ClusterDefaults.Apply(simulation.Cluster).Spec.Auth.Users, listed => listed.Name == user);
+        Assert.Contains(EffectiveSpec.Apply(simulation.Cluster).Spec.Auth.Users, listed => listed.Name == user);
         Assert.Equal(password, simulation.Secrets.All[$"orders-user-{user}"].Password());
     }
 
@@ -205,11 +206,11 @@ public sealed class ClosedClusterTests
         var permissions = Enumerable.Range(0, 64).Select(number => new PermissionSpec { Prefix = $"{number}".PadRight(1_024, 'x') });
         var auth = new AuthSpec { Roles = [new() { Name = "wide", Permissions = [.. permissions] }], Users = [new() { Name = "team" }] };
         var cluster = Start("0.9.0", "").Cluster;
-        var text = ClusterDefaults.Apply(cluster with { Spec = cluster.Spec with { Auth = auth } }).Security!.Record.ToText();
+        var text = EffectiveSpec.Apply(cluster with { Spec = cluster.Spec with { Auth = auth } }).Security!.Record.ToText();
 
-        var lost = ClusterDefaults.Apply(cluster, security: SecurityRecord.Parse(text));
+        var lost = EffectiveSpec.Apply(cluster, security: SecurityRecordText.Parse(text));
 
-        Assert.InRange(text.Length, 1, SecurityRecord.TextLengthMax);
+        Assert.InRange(text.Length, 1, SecurityRecordText.TextLengthMax);
         Assert.Equal("auth-lost", Assert.Single(lost.Security!.Errors).Rule);
     }
 

@@ -1,9 +1,6 @@
-using System.Text.Json.Nodes;
-using Paxos.Operator.Api.Reading;
-using Paxos.Operator.Api.Resource;
 using Paxos.Operator.Api.Schema;
 
-namespace Paxos.Operator.Api.Nodes;
+namespace Paxos.Operator.Api.Resource;
 
 /// <summary>
 /// The TLS and the users that a cluster has, which a resource that leaves them out keeps. Kubernetes and Swarm store it as text with the
@@ -13,11 +10,6 @@ internal sealed record SecurityRecord
 {
     /// <summary>The annotation of claims, and the label of Swarm's services.</summary>
     public const string Mark = $"{ClusterLabels.Prefix}security";
-
-    /// <summary>A quarter of what Kubernetes allows for all annotations of an object.</summary>
-    public const int TextLengthMax = 65_536;
-
-    private static readonly ObjectSchema Schema = ObjectSchema.Of(typeof(SecurityRecord));
 
     [Field("What applies while spec.tls is left out. It always has a source.")]
     public TlsSpec Tls { get; init; } = new();
@@ -43,30 +35,16 @@ internal sealed record SecurityRecord
     /// <summary>The record of a cluster that is older than records, from what it is seen to have.</summary>
     public static SecurityRecord Of(bool hasTls, bool hasUsers) =>
         new() { Tls = new() { Source = hasTls ? TlsSource.Operator : TlsSource.None }, Auth = new() { Enabled = hasUsers } };
+}
 
-    /// <summary>Returns null for no text, and for one that is not a record. Fields of later versions are ignored.</summary>
-    public static SecurityRecord? Parse(string? text)
-    {
-        try
-        {
-            return text is not null && JsonNode.Parse(text) is JsonObject json
-                && new FieldBinder(new FindingCollector()).Bind(ApiReader.ToDocument(json), Schema) is SecurityRecord record
-                && record is { Tls.Source: not null, Auth.EnabledField: not null } ? record : null;
-        }
-        catch (System.Text.Json.JsonException)
-        {
-            return null;
-        }
-    }
+/// <summary>What was decided about a cluster's TLS and users.</summary>
+/// <param name="Record">What to record now.</param>
+/// <param name="Errors">Why the resource must be refused. Its effective spec then has the TLS and the users that were recorded.</param>
+internal sealed record SecurityDecision(SecurityRecord Record, IReadOnlyList<(string Rule, string Text)> Errors)
+{
+    /// <summary>Whether the cluster has users although the resource does not say <c>spec.auth.enabled</c>.</summary>
+    public bool IsByDefault { get; init; }
 
-    /// <summary>Returns one line of JSON. Equal records give equal texts.</summary>
-    public string ToText()
-    {
-        var text = ClusterWriter.ToJson(this, Schema).ToJsonString();
-        return text.Length <= TextLengthMax
-            ? text
-            : (this with { Auth = Auth with { Roles = [], Users = [] }, Incomplete = true }).ToText();
-    }
-
-    public SecurityStatus ToStatus() => new() { Tls = $"{Tls.Source}", Users = Auth.Enabled, Record = ToText() };
+    /// <summary>The sections that the resource leaves out, and for which the record has more than the defaults.</summary>
+    public IReadOnlyList<string> Kept { get; init; } = [];
 }

@@ -1,27 +1,18 @@
 using System.Security.Cryptography;
 using System.Text;
-using Paxos.Operator.Api.Reading;
 using Paxos.Operator.Api.Resource;
 using Paxos.Operator.Api.Schema;
 using Paxos.Operator.Api.Validation;
 
-namespace Paxos.Operator.Api.Nodes;
+namespace Paxos.Operator.Api.Reading;
 
 /// <summary>
 /// Decides whether a cluster has TLS and users. A new one has both unless it says <c>spec.insecure</c>. In an existing one, what the
 /// resource leaves out is as recorded, so that no upgrade, revert or lost field opens it or locks its applications out.
 /// </summary>
-/// <param name="Record">What to record now.</param>
-/// <param name="Errors">Why the resource must be refused. Its effective spec then has the TLS and the users that were recorded.</param>
-internal sealed record ClusterSecurity(SecurityRecord Record, IReadOnlyList<Finding> Errors)
+internal static class ClusterSecurity
 {
     private const string NothingAdded = "none";
-
-    /// <summary>Whether the cluster has users although the resource does not say <c>spec.auth.enabled</c>.</summary>
-    public bool IsByDefault { get; private init; }
-
-    /// <summary>The sections that the resource leaves out, and for which the record has more than the defaults.</summary>
-    public IReadOnlyList<string> Kept { get; private init; } = [];
 
     /// <param name="recorded">Null for a new cluster.</param>
     /// <param name="closesNew">Whether a new cluster is closed by default. Versions before 0.9.0 found an open one.</param>
@@ -33,7 +24,7 @@ internal sealed record ClusterSecurity(SecurityRecord Record, IReadOnlyList<Find
         var errors = SecurityRules.CheckAgainstRecord(spec, tls, auth, before, mustBeClosed: recorded?.IsClosed ?? closesNew);
         if (errors.Count > 0)
         {
-            return With(cluster, before.Tls, before.Auth, new(before, errors));
+            return With(cluster, before.Tls, before.Auth, new(before, [.. errors.Select(error => (error.Rule, error.Text))]));
         }
 
         var defaultUser = before.DefaultUser && !auth.AbsentUsers.Any(user => user.Name == AuthSpec.DefaultUser);
@@ -97,7 +88,7 @@ internal sealed record ClusterSecurity(SecurityRecord Record, IReadOnlyList<Find
 
     private static TlsSpec SourceOf(TlsSpec tls) => new() { Source = tls.Source, IssuerRef = tls.IssuerRef, NodesSecret = tls.NodesSecret };
 
-    private static PaxosCluster With(PaxosCluster cluster, TlsSpec tls, AuthSpec auth, ClusterSecurity security)
+    private static PaxosCluster With(PaxosCluster cluster, TlsSpec tls, AuthSpec auth, SecurityDecision security)
     {
         // Applications mount its Secret for the CA, also while authentication is disabled.
         if (tls.IsEnabled && security.Record.DefaultUser && !auth.Users.Any(user => user.Name == AuthSpec.DefaultUser))

@@ -1,7 +1,7 @@
 using Paxos.Operator.Api;
 using Paxos.Operator.Api.Resource;
 
-namespace Paxos.Operator.Planning.Observing;
+namespace Paxos.Operator.Planning.Objects;
 
 /// <summary>The names and marks of users who name a namespace. Such a namespace is a team.</summary>
 internal static class TeamUsers
@@ -33,7 +33,7 @@ internal static class TeamUsers
     public static AuthSpec InStore(AuthSpec auth) =>
         auth with { Users = [.. auth.Users.Select(user => user with { Name = LoginOf(user) })] };
 
-    /// <summary>Whether a team other than the user's present one knows what is in the Secret.</summary>
-    public static bool IsOfFormerTeam(StoredSecret? secret, AuthUser user) =>
-        secret?.Text(NamespaceKey) is { } team && team != user.Namespace;
+    /// <summary>Whether a team other than the user's present one knows what is in a Secret.</summary>
+    /// <param name="team">The Secret's <see cref="NamespaceKey"/>.</param>
+    public static bool IsFormerTeam(string? team, AuthUser user) => team is not null && team != user.Namespace;
 }
