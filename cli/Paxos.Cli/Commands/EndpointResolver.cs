@@ -145,10 +145,7 @@ internal sealed class EndpointResolver(
         OptionValues values, IReadOnlyList<Endpoint> endpoints, CancellationToken cancellationToken)
     {
         var folders = new KnownStacks(environment.ReadVariable).ListFolders(endpoints);
-
-        // A local cluster has the default ports for itself, so there is nobody to ask.
         return folders.Count == 0 || globals.Security.NameTrust(values)
-            || (endpoints.All(endpoint => Endpoint.Defaults.Any(endpoint.HasAddressOf)) && local.IsRunning)
             ? null
             : await KnownStacks.FindFilesAsync(folders, endpoints, cancellationToken);
     }
