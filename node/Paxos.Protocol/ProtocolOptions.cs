@@ -317,6 +317,12 @@ public sealed record ProtocolOptions
     /// <summary>The memory limits of the views (immutable copies of the store) from which a learner streams large responses.</summary>
     public Store.ViewLimits Views { get; init; } = Store.ViewLimits.Default;
 
+    /// <summary>
+    /// The longest result of a write that a learner sends whole. A longer one is streamed, like a read of that size, so that a caller
+    /// costs no more memory than the web server needs for any call.
+    /// </summary>
+    internal int WholeResultBytesMax { get; init; } = 32 << 10;
+
     /// <summary>The entries and versions that a learner visits before other work gets its turn: about a millisecond.</summary>
     internal int StepVisitsMax { get; init; } = Store.Work.WorkBudget.UsualVisits;
 

@@ -242,6 +242,9 @@ internal sealed class Counters
     /// <summary>Slices of views that were requested.</summary>
     public long Slices { get; set; }
 
+    /// <summary>Results of writes whose keys were read from a view.</summary>
+    public long Outlines { get; set; }
+
     /// <summary>Views that were opened again in the middle of a call.</summary>
     public long ViewsReopened { get; set; }
 

@@ -19,8 +19,6 @@ internal sealed class ResponsePool(long capacity, TimeProvider timeProvider)
 
     public long UsedBytes => memory.UsedBytes;
 
-    public long ConnectionBytesMax => memory.ConnectionBytesMax;
-
     /// <summary>Whether a response is waiting for memory, or was recently refused.</summary>
     public bool IsShort
     {
@@ -50,11 +48,11 @@ internal sealed class ResponsePool(long capacity, TimeProvider timeProvider)
         }
     }
 
-    /// <summary>Waits for memory; null on a timeout, or if the responses that hold it have stalled.</summary>
-    public async Task<Grant?> TakeAsync(ResponseReservation response, TimeSpan timeout, CancellationToken cancellationToken)
+    /// <summary>Waits for memory; null if the patience has ended.</summary>
+    public async Task<Grant?> TakeAsync(ResponseReservation response, Patience patience, CancellationToken cancellationToken)
     {
         var granted = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
-        var deadline = Now + timeout;
+        var deadline = Now + patience.Timeout;
         lock (gate)
         {
             memory.Reserve(response, granted.SetResult);
@@ -70,7 +68,8 @@ internal sealed class ResponsePool(long capacity, TimeProvider timeProvider)
                     return new(this, response);
                 }
 
-                if (timeLeft <= TimeSpan.Zero || cancellationToken.IsCancellationRequested || memory.IsBlockedByStalled(response, Now))
+                if (timeLeft <= TimeSpan.Zero || cancellationToken.IsCancellationRequested
+                    || (!patience.OutlastsStalls && memory.IsBlockedByStalled(response, Now)))
                 {
                     memory.Release(response);
                     cancellationToken.ThrowIfCancellationRequested();
@@ -123,3 +122,7 @@ internal sealed class ResponsePool(long capacity, TimeProvider timeProvider)
         }
     }
 }
+
+/// <summary>How long a response waits for its memory.</summary>
+/// <param name="OutlastsStalls">Whether it also waits while callers that do not read hold the memory, until their calls are ended.</param>
+internal readonly record struct Patience(TimeSpan Timeout, bool OutlastsStalls = false);

@@ -31,8 +31,8 @@ public sealed class ByteWriter(int capacity = 256)
     public ReadOnlyMemory<byte> Memory => buffer.AsMemory(0, length);
 
     /// <summary>
-    /// Whether long byte strings are only referred to, so that they are copied once or not at all. Such a writer is for one encoding, and
-    /// <see cref="Written"/> and <see cref="Memory"/> lack those strings.
+    /// Whether long byte strings are only referred to, so that they are copied once or not at all.
+    /// <see cref="Written"/> and <see cref="Memory"/> then lack those strings.
     /// </summary>
     internal bool Gathers { get; init; }
 
@@ -64,7 +64,12 @@ public sealed class ByteWriter(int capacity = 256)
     }
 
     /// <summary>Starts again at the first byte, in the same memory.</summary>
-    public void Clear() => length = 0;
+    public void Clear()
+    {
+        length = 0;
+        references = null;
+        referencedBytes = 0;
+    }
 
     /// <summary>Writes one byte.</summary>
     public ByteWriter Byte(byte value)

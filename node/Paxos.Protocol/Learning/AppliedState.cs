@@ -59,13 +59,13 @@ internal sealed class AppliedState(ProtocolOptions options)
     }
 
     /// <summary>Applies the batch of a slot (rule L3 in protocol.md: in order, without gaps, each once).</summary>
-    /// <returns>Null if the budget is spent. The same call in a later step continues.</returns>
-    public IReadOnlyList<ApplyResult>? Apply(Slot slot, Batch batch)
+    /// <returns>False if the budget is spent. The same call in a later step continues.</returns>
+    public bool Apply(Slot slot, Batch batch, IResultReceiver receiver)
     {
         Invariant.Check(slot == AppliedTo.Next, $"L3: slot {slot} would be applied after {AppliedTo}");
 
         var replica = Replica;
-        var work = paused?.Work ?? Begin(slot, batch);
+        var work = paused?.Work ?? Begin(slot, batch, receiver);
         if (IsApplying)
         {
             // An unreadable value ends the work with an exception.
@@ -74,7 +74,7 @@ internal sealed class AppliedState(ProtocolOptions options)
         }
 
         paused = work.IsCompleted ? null : new PausedBatch(batch, work, replica);
-        return work.IsCompleted ? work.GetResult() : null;
+        return work.IsCompleted && work.GetResult();
     }
 
     /// <summary>
@@ -165,12 +165,12 @@ internal sealed class AppliedState(ProtocolOptions options)
         return null;
     }
 
-    private async Resumable<IReadOnlyList<ApplyResult>> Begin(Slot slot, Batch batch)
+    private async Resumable<bool> Begin(Slot slot, Batch batch, IResultReceiver receiver)
     {
         // Decode the commands again from the batch: the store retains their buffers, and on the leader those would be whole network
         // messages.
         batch.ForgetCommands();
-        var results = await Machine.ApplyInSteps(slot, batch);
+        await Machine.ApplyInSteps(slot, batch, receiver);
         ArchiveFeed.Add(slot, batch);
         batch.ForgetCommands();
         AppliedTo = slot;
@@ -184,8 +184,8 @@ internal sealed class AppliedState(ProtocolOptions options)
             hashBeforeOldest = dropped.Hash;
         }
 
-        return results;
+        return true;
     }
 
-    private sealed record PausedBatch(Batch Batch, Resumable<IReadOnlyList<ApplyResult>> Work, ReplicaState ReplicaBefore);
+    private sealed record PausedBatch(Batch Batch, Resumable<bool> Work, ReplicaState ReplicaBefore);
 }

@@ -158,7 +158,7 @@ internal sealed class BatchApplier(
 
     private bool Run(Slot slot, Batch batch)
     {
-        if (gate.Apply(slot, batch) is not { } results)
+        if (!gate.Apply(slot, batch, subscriptions))
         {
             // Readers see the commands before a pause, so a watch that times out now must not skip their changes.
             if (state.IsApplying)
@@ -170,11 +170,6 @@ internal sealed class BatchApplier(
         }
 
         snapshots.CountSlot(batch, isRecovering: false);
-        foreach (var result in results)
-        {
-            subscriptions.OnApplied(result);
-        }
-
         watches.Notify();
         return true;
     }

@@ -17,7 +17,7 @@ namespace Paxos.Protocol.Learning;
 /// node that moves to another learner can get the responses that it missed. An incarnation is one run of a client node's process; the
 /// generation rises each time that it chooses a learner.
 /// </remarks>
-internal sealed class Subscriptions(BaseNode node, AppliedState state)
+internal sealed class Subscriptions(BaseNode node, AppliedState state) : IResultReceiver
 {
     // Further client nodes are not registered until a subscription expires.
     private const int ClientsMax = 1_024;
@@ -25,10 +25,14 @@ internal sealed class Subscriptions(BaseNode node, AppliedState state)
     // A client node repeats its subscription every 250 ms. After a silence as long as this it is gone, or uses another learner.
     private const long TimeoutMilliseconds = 10_000;
 
+    private static readonly ClusterVersion FirstProgramWithOutlines = new(0, 9);
+
     private readonly SortedDictionary<NodeId, (SubscribeRequest Request, Instant ReceivedAt)> clients = [];
-    private readonly Dictionary<SessionId, NodeId> clientsBySession = [];
+    private readonly Dictionary<SessionId, (NodeId Client, Awaiter Awaiter)> clientsBySession = [];
     private readonly SortedDictionary<NodeId, List<CommandResponse>> responses = [];
     private readonly Queue<(SessionId Session, NodeId Client, Instant OpenedAt)> recentlyOpened = new();
+
+    public int WholeBytesMax => node.Options.WholeResultBytesMax;
 
     /// <summary>Adds or renews a subscription. A new one receives all cached responses of its sessions again.</summary>
     public void OnSubscribeRequest(NodeId client, SubscribeRequest request, string leader)
@@ -43,28 +47,34 @@ internal sealed class Subscriptions(BaseNode node, AppliedState state)
 
             foreach (var cached in state.Machine.Sessions.ResponsesFrom(session, ackedBelow))
             {
-                QueueResponse(
-                    client, new CommandResponse(new CommandKey(session, cached.Sequence), CommandResponseKind.Executed, cached.Response));
+                var key = new CommandKey(session, cached.Sequence);
+                var response = state.Machine.Sessions.ResponseFor(AwaiterOf(session), key, cached.Response);
+                QueueResponse(client, new CommandResponse(key, CommandResponseKind.Executed, response));
             }
         }
 
         AcknowledgeSubscription(client, request, leader);
     }
 
-    /// <summary>Sends a command's result to the client node that waits for it, if that subscribed here.</summary>
-    public void OnApplied(ApplyResult result)
+    public Awaiter AwaiterOf(SessionId session) => clientsBySession.GetValueOrDefault(session).Awaiter;
+
+    public void OnSessionOpened(ulong nonce, SessionId session)
     {
-        switch (result)
+        if (FindClientByNonce(nonce) is { } client)
         {
-            case SessionOpenedResult opened when FindClientByNonce(opened.Nonce) is { } client:
-                clientsBySession[opened.Session] = client;
-                recentlyOpened.Enqueue((opened.Session, client, node.Now));
-                node.SendAtOnce(client, new SessionOpened(opened.Nonce, opened.Session));
-                break;
-            case CommandAppliedResult applied when clientsBySession.TryGetValue(applied.Response.Key.Session, out var client):
-                var isReported = applied.Visits >= RangeWriteCosts.ReportedVisitsMin && ReadsVisits(client);
-                QueueResponse(client, isReported ? applied.Response with { Visits = applied.Visits } : applied.Response);
-                break;
+            clientsBySession[session] = (client, AwaiterOf(client));
+            recentlyOpened.Enqueue((session, client, node.Now));
+            node.SendAtOnce(client, new SessionOpened(nonce, session));
+        }
+    }
+
+    /// <summary>Sends a command's result to the client node that waits for it, if that subscribed here.</summary>
+    public void OnResponse(CommandResponse response)
+    {
+        if (clientsBySession.TryGetValue(response.Key.Session, out var subscriber))
+        {
+            var isReported = response.Visits >= RangeWriteCosts.ReportedVisitsMin && ReadsVisits(subscriber.Client);
+            QueueResponse(subscriber.Client, isReported ? response : response with { Visits = 0 });
         }
     }
 
@@ -147,6 +157,12 @@ internal sealed class Subscriptions(BaseNode node, AppliedState state)
     private bool ReadsVisits(NodeId client) =>
         ClusterVersion.OfProgram(node.Membership.Find(client.Name)?.Version ?? "") >= ClusterVersion.NumberedFields;
 
+    // If gossip is outdated, the older program fails to decode the outline. It never takes one for the whole result.
+    private Awaiter AwaiterOf(NodeId client) =>
+        node.Membership.Find(client.Name) is { } member && !(ClusterVersion.OfProgram(member.Version) < FirstProgramWithOutlines)
+            ? Awaiter.ReadsOutlines
+            : Awaiter.NeedsWholeResults;
+
     private void QueueResponse(NodeId client, CommandResponse response)
     {
         if (!responses.TryGetValue(client, out var list))
@@ -172,9 +188,10 @@ internal sealed class Subscriptions(BaseNode node, AppliedState state)
         var isRenewal = isSameIncarnation && request.Generation == before.Request.Generation;
         var sessionsToResend = request.Sessions.Where(session => !isRenewal || !IsClientOf(client, session.Session)).ToArray();
         clients[client] = (request, node.Now);
+        var awaiter = AwaiterOf(client);
         foreach (var session in request.Sessions)
         {
-            clientsBySession[session.Session] = client;
+            clientsBySession[session.Session] = (client, awaiter);
         }
 
         if (isKnown)
@@ -193,7 +210,7 @@ internal sealed class Subscriptions(BaseNode node, AppliedState state)
         .FirstOrDefault();
 
     private bool IsClientOf(NodeId client, SessionId session) =>
-        clientsBySession.TryGetValue(session, out var known) && known == client;
+        clientsBySession.TryGetValue(session, out var known) && known.Client == client;
 
     private void UnmapSessions(NodeId client, IEnumerable<SubscribedSession> sessions)
     {

@@ -260,7 +260,7 @@ public sealed partial class Learner : AdoptingNode
                 Configurations = recovered.FindConfigurations();
                 break;
             case ChosenRecord chosen when chosen.Slot == AppliedTo.Next && state.FindRestoreCommand(chosen.Batch) is null:
-                if (gate.TryPassAtStart(chosen.Slot, chosen.Batch) && gate.Apply(chosen.Slot, chosen.Batch) is not null)
+                if (gate.TryPassAtStart(chosen.Slot, chosen.Batch) && gate.Apply(chosen.Slot, chosen.Batch, clients.Subscriptions))
                 {
                     snapshots.CountSlot(chosen.Batch, isRecovering: true);
                 }

@@ -15,6 +15,10 @@ internal sealed class SessionState
     private readonly SequenceWindow<ReadOnlyMemory<byte>> responses;
     private readonly ulong nonce;
 
+    // Not replicated, so a copy for a snapshot takes them along without copying them.
+    private SequenceWindow<ReadOnlyMemory<byte>>? substitutes;
+    private long substituteBytes;
+
     public SessionState(SessionId id, ulong nonce, long lastActive)
         : this(id, nonce, lastActive, new SequenceWindow<ReadOnlyMemory<byte>>())
     {
@@ -50,6 +54,8 @@ internal sealed class SessionState
         AckedBelow = AckedBelow,
         Generation = generation,
         ResponseBytes = ResponseBytes,
+        substitutes = substitutes,
+        substituteBytes = substituteBytes,
     };
 
     /// <summary>Finds the response to <paramref name="sequence"/>, if the command was executed and its response is still kept.</summary>
@@ -66,12 +72,34 @@ internal sealed class SessionState
         ResponseBytes += response.Length;
     }
 
+    /// <summary>
+    /// Keeps, on this learner only, what the client node gets in the place of a recorded response. These have as many bytes again.
+    /// </summary>
+    public void KeepSubstitute(ulong sequence, ReadOnlyMemory<byte> response)
+    {
+        if (substituteBytes + response.Length <= SessionTable.ResponseBytesMax && (substitutes ??= new()).TryAdd(sequence, response))
+        {
+            substituteBytes += response.Length;
+        }
+    }
+
+    public bool TryGetSubstitute(ulong sequence, out ReadOnlyMemory<byte> response)
+    {
+        response = default;
+        return substitutes is not null && substitutes.TryGetValue(sequence, out response);
+    }
+
     /// <summary>Raises <see cref="AckedBelow"/>, never lowers it, and drops the responses below it.</summary>
     public void Acknowledge(ulong ackedBelow)
     {
         AckedBelow = Math.Max(AckedBelow, ackedBelow);
         while (responses.Count > 0 && responses.Lowest < AckedBelow)
         {
+            if (substitutes is not null && substitutes.Remove(responses.Lowest, out var substitute))
+            {
+                substituteBytes -= substitute.Length;
+            }
+
             responses.Remove(responses.Lowest, out var response);
             ResponseBytes -= response.Length;
         }

@@ -43,8 +43,8 @@ public sealed class SessionTable
 
     /// <summary>
     /// The maximum size of the responses that a session keeps: 4 MiB, or 4 KiB for each command in its window. Most responses have a few
-    /// bytes. A command whose response does not fit, such as a transaction that returns large values, is still executed only once; a
-    /// repeated request learns that the response was forgotten.
+    /// bytes. A command whose response does not fit, such as a transaction that returns large values, is still executed only once;
+    /// see <see cref="ResultRecorder"/>.
     /// </summary>
     public const int ResponseBytesMax = 4 << 20;
 
@@ -166,13 +166,27 @@ public sealed class SessionTable
     /// <param name="forgotten">
     /// The placeholder to cache instead if the session's responses would exceed <see cref="ResponseBytesMax"/>.
     /// </param>
-    public void Record(SessionId id, ulong sequence, ReadOnlyMemory<byte> response, ReadOnlyMemory<byte> forgotten)
+    /// <returns>Whether the response itself was kept.</returns>
+    public bool Record(SessionId id, ulong sequence, ReadOnlyMemory<byte> response, ReadOnlyMemory<byte> forgotten)
     {
         var exists = sessions.TryGetValue(id, out var session);
         Invariant.Check(exists, $"L3: sequence {sequence} was executed in session {id}, which does not exist");
         session = ToWritable(session!);
-        session.Record(sequence, session.ResponseBytes + response.Length <= ResponseBytesMax ? response : forgotten);
+        var fits = session.ResponseBytes + response.Length <= ResponseBytesMax;
+        session.Record(sequence, fits ? response : forgotten);
+        return fits;
     }
+
+    /// <summary>The longest response that an existing session can still keep.</summary>
+    internal long FreeBytesOf(SessionId id) => ResponseBytesMax - sessions[id].ResponseBytes;
+
+    /// <inheritdoc cref="SessionState.KeepSubstitute"/>
+    internal void KeepSubstitute(SessionId id, ulong sequence, ReadOnlyMemory<byte> response) =>
+        sessions[id].KeepSubstitute(sequence, response);
+
+    /// <summary>What a client node gets when it asks again for a response of an existing session.</summary>
+    internal ReadOnlyMemory<byte> ResponseFor(Awaiter awaiter, CommandKey key, ReadOnlyMemory<byte> recorded) =>
+        awaiter == Awaiter.ReadsOutlines && sessions[key.Session].TryGetSubstitute(key.Sequence, out var substitute) ? substitute : recorded;
 
     /// <summary>
     /// The responses from <paramref name="ackedBelow"/> on, in order; none if the session does not exist. A learner sends them again when a

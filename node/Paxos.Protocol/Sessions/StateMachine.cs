@@ -8,16 +8,6 @@ using Paxos.Protocol.Store.Work;
 
 namespace Paxos.Protocol.Sessions;
 
-/// <summary>What a client node learns about a command that was applied.</summary>
-internal abstract record ApplyResult;
-
-/// <summary>A session was opened for the client node that chose the nonce.</summary>
-internal sealed record SessionOpenedResult(ulong Nonce, SessionId Session) : ApplyResult;
-
-/// <summary>The response to a command.</summary>
-/// <param name="Visits">The work that it took on this learner.</param>
-internal sealed record CommandAppliedResult(CommandResponse Response, long Visits = 0) : ApplyResult;
-
 /// <summary>
 /// The replicated state: store, sessions, acceptors and cluster time. Every learner that applies the same batches in the same slots
 /// has the same state (Schneider, "Implementing Fault-Tolerant Services", 1990), because nothing here depends on where or when it runs.
@@ -30,12 +20,7 @@ internal sealed class StateMachine(long sessionTimeToLiveMilliseconds, KeyValueS
     // The cost of decoding a command, and of recording its response.
     private const int VisitsPerCommand = 4;
 
-    // A session keeps this instead of a response that is too long for it. The text is part of snapshots, and must not change.
-    private static readonly ReadOnlyMemory<byte> ForgottenResult = OperationResultCodec.Encode(new FailedResult(
-        StoreError.ResultForgotten, "It was done. The answer was too long to be kept for a second question."));
-
-    // Reused for all responses, because most need a few bytes, whereas a new writer allocates several hundred.
-    private readonly ByteWriter writer = new();
+    private readonly ResultRecorder results = new(store, sessions);
 
     /// <summary>The state before the first slot.</summary>
     public StateMachine(long sessionTimeToLiveMilliseconds)
@@ -58,17 +43,21 @@ internal sealed class StateMachine(long sessionTimeToLiveMilliseconds, KeyValueS
     /// <summary>Called after each operation with that operation, and after the lease expiry of each batch with null.</summary>
     public Action<Operation?>? OnExecuted { get; set; }
 
-    /// <summary>Applies the batch of a slot.</summary>
+    /// <summary>Applies the batch of a slot, and drops the results.</summary>
     /// <param name="untilRevision">For a restore: the rest of the batch is left out once the store has this revision.</param>
-    public IReadOnlyList<ApplyResult> Apply(Slot slot, Batch batch, long untilRevision = long.MaxValue) =>
-        Store.Budget.Finish(ApplyInSteps(slot, batch, untilRevision));
+    public void Apply(Slot slot, Batch batch, long untilRevision = long.MaxValue) =>
+        Store.Budget.Finish(ApplyInSteps(slot, batch, NoResultReceiver.Instance, untilRevision));
 
-    /// <summary>The same within the store's budget. Where it pauses has no effect on the state (rule M7 in protocol.md).</summary>
-    public async Resumable<IReadOnlyList<ApplyResult>> ApplyInSteps(Slot slot, Batch batch, long untilRevision = long.MaxValue)
+    /// <summary>
+    /// Applies the batch of a slot within the store's budget. Neither the pauses (rule M7 in protocol.md) nor the receiver have an effect on
+    /// the state.
+    /// </summary>
+    /// <returns>The number of commands.</returns>
+    public async Resumable<int> ApplyInSteps(Slot slot, Batch batch, IResultReceiver receiver, long untilRevision = long.MaxValue)
     {
         if (batch.IsNoop)
         {
-            return [];
+            return 0;
         }
 
         // Advances cluster time and expires leases.
@@ -77,17 +66,24 @@ internal sealed class StateMachine(long sessionTimeToLiveMilliseconds, KeyValueS
         Sessions.Expire(ClusterTime, sessionTimeToLiveMilliseconds);
         var commands = batch.Commands;
         var reconfiguration = Reconfiguration;
-        var results = new List<ApplyResult>(commands.Count);
         for (var index = 0; index < commands.Count && Store.Revision < untilRevision; index++)
         {
             await Store.Budget.PauseIfSpent(VisitsPerCommand);
-            if (commands[index] is ReconfigurationCommand command)
+            switch (commands[index])
             {
-                reconfiguration = reconfiguration.Apply(slot, command);
-            }
-            else if (await Run(commands[index], SessionId.Of(slot, index), untilRevision) is { } result)
-            {
-                results.Add(result);
+                case Execute command:
+                    if (await Execute(command, receiver, untilRevision) is { } response)
+                    {
+                        receiver.OnResponse(response);
+                    }
+
+                    break;
+                case ReconfigurationCommand command:
+                    reconfiguration = reconfiguration.Apply(slot, command);
+                    break;
+                case var command:
+                    Run(command, SessionId.Of(slot, index), receiver);
+                    break;
             }
         }
 
@@ -98,70 +94,63 @@ internal sealed class StateMachine(long sessionTimeToLiveMilliseconds, KeyValueS
 
         // It is reported together with the last applied slot, so it must not change before a pause.
         Reconfiguration = reconfiguration;
-        return results;
+        return commands.Count;
     }
 
-    private Resumable<ApplyResult?> Run(Command command, SessionId position, long untilRevision)
+    private void Run(Command command, SessionId position, IResultReceiver receiver)
     {
         switch (command)
         {
             case OpenSession open:
                 Sessions.Open(position, open.Nonce, ClusterTime);
-                return new SessionOpenedResult(open.Nonce, position);
+                receiver.OnSessionOpened(open.Nonce, position);
+                break;
             case KeepAlive keepAlive:
-                return ToResult(
-                    new CommandKey(keepAlive.Session, 0),
-                    Sessions.Touch(keepAlive.Session, ClusterTime) ? CommandResponseKind.Executed : CommandResponseKind.SessionExpired);
-            case Execute execute:
-                // Older learners stop at the command, whatever becomes of its operation.
-                Store.RaiseVersion(execute.Version ?? ClusterVersion.Initial);
-                return Execute(execute, untilRevision);
+                var kind = Sessions.Touch(keepAlive.Session, ClusterTime) ? CommandResponseKind.Executed : CommandResponseKind.SessionExpired;
+                receiver.OnResponse(new CommandResponse(new CommandKey(keepAlive.Session, 0), kind, default));
+                break;
             case RaiseClusterVersion raise:
                 Store.RaiseVersion(raise.Version);
-                return default;
+                break;
             case KeepValuesApart:
                 // Enables key-value separation: large values are stored in value files.
                 Store.SeparatesValues = true;
-                return default;
+                break;
             case PassTime or BeginFrom or CommitDate or ArchiveNote:
                 // Clock ticks, restore commands, wall-clock timestamps and backup archive messages are handled elsewhere.
-                return default;
+                break;
             default:
                 throw new UnreachableException($"No rule to apply {command.GetType().Name}.");
         }
     }
 
-    private async Resumable<ApplyResult?> Execute(Execute command, long untilRevision)
+    private async Resumable<CommandResponse?> Execute(Execute command, IResultReceiver receiver, long untilRevision)
     {
+        // Older learners stop at the command, whatever becomes of its operation.
+        Store.RaiseVersion(command.Version ?? ClusterVersion.Initial);
         var key = new CommandKey(command.Session, command.Sequence);
-        switch (Sessions.Admit(command.Session, command.Sequence, command.AckedBelow, ClusterTime, out var response))
+        var awaiter = receiver.AwaiterOf(command.Session);
+        switch (Sessions.Admit(command.Session, command.Sequence, command.AckedBelow, ClusterTime, out var recorded))
         {
             case CommandAdmission.Execute:
                 var visitsBefore = Store.Budget.Meter.Visits;
-                var decoded = Decode(command.Payload, isChosen: true);
-                var result = decoded switch
-                {
-                    ({ } operation, _) => await Store.ApplyInSteps(operation, untilRevision),
-                    (_, var failure) => failure!,
-                };
-                OnExecuted?.Invoke(decoded.Operation);
-                writer.Clear();
-                response = OperationResultCodec.Encode(result, writer).ToArray();
-                Sessions.Record(command.Session, command.Sequence, response, ForgottenResult);
-                var visits = Store.Budget.Meter.Visits - visitsBefore;
-                return new CommandAppliedResult(new CommandResponse(key, CommandResponseKind.Executed, response), visits);
+                var (operation, failure) = Decode(command.Payload, isChosen: true);
+                var result = operation is null
+                    ? failure!
+                    : await Store.ApplyInSteps(operation, untilRevision, results.FindUsefulBytes(command.Session, operation, awaiter));
+                OnExecuted?.Invoke(operation);
+                var response = results.Record(key, operation, result, receiver);
+                return new CommandResponse(key, CommandResponseKind.Executed, response) { Visits = Store.Budget.Meter.Visits - visitsBefore };
             case CommandAdmission.Duplicate:
-                return new CommandAppliedResult(new CommandResponse(key, CommandResponseKind.Executed, response));
+                return new CommandResponse(key, CommandResponseKind.Executed, Sessions.ResponseFor(awaiter, key, recorded));
             case CommandAdmission.WindowFull:
-                return ToResult(key, CommandResponseKind.WindowFull);
+                return new CommandResponse(key, CommandResponseKind.WindowFull, default);
             case CommandAdmission.SessionExpired:
-                return ToResult(key, CommandResponseKind.SessionExpired);
+                return new CommandResponse(key, CommandResponseKind.SessionExpired, default);
             default:
                 return null;
         }
     }
-
-    private static CommandAppliedResult ToResult(CommandKey key, CommandResponseKind kind) => new(new CommandResponse(key, kind, default));
 
     // Malformed bytes give a result, which is the same on every learner. But a later version may have applied an operation that this one
     // does not know, so no learner passes it (rule U3 in protocol.md).

@@ -74,6 +74,9 @@ public sealed record Scan(Operation Source, int Field)
     /// <summary>The highest number whose tag is one byte.</summary>
     public const int FieldMax = 15;
 
+    /// <summary>How many changes of the next revision a range sees too: those that came before it in its transaction.</summary>
+    public int LaterChanges { get; init; }
+
     /// <summary>The revision that it reads.</summary>
     public long Revision => Source is RangeOperation range ? range.Revision : ((ChangesOperation)Source).From;
 }

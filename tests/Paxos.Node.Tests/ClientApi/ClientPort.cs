@@ -68,7 +68,7 @@ internal sealed class ClientPort : IAsyncDisposable
         builder.Services.AddSingleton<INodeStatusSource>(new FakeStatusSource(StatusSamples.Everything));
         builder.Services.AddSingleton<WriteGate>().AddSingleton<KnownAccess>().AddSingleton<AuditLog>().AddSingleton<CallAudit>();
         builder.Services.AddSingleton(MemoryShares.For(new MemoryLimit(256 << 20, MemorySource.Setting), [Role.Client]));
-        builder.Services.AddSingleton<ResponseBudget>();
+        builder.Services.AddSingleton<ResponseBudget>().AddSingleton<WholeRanges>();
         builder.Services.AddSingleton<LogThrottle>();
         builder.Services.AddSingleton<SlowCallers>();
         builder.Services.AddSingleton<StoreService>();

@@ -2,6 +2,7 @@ using Paxos.Protocol.Log;
 using Paxos.Protocol.Sessions;
 using Paxos.Protocol.Store;
 using Paxos.Protocol.Store.Codecs;
+using Paxos.Testing.Store;
 
 namespace Paxos.Parsers.Tests.Inputs;
 
@@ -31,7 +32,7 @@ internal sealed class SampleLearner
     {
         sequence++;
         var batch = Batch.Of((long)sequence * 1_000, [new Execute(SessionId.Of(Slot.First, 0), sequence, sequence, operation)]);
-        var applied = Assert.IsType<CommandAppliedResult>(Assert.Single(Machine.Apply(new Slot(sequence + 1), batch)));
-        return OperationResultCodec.Decode(applied.Response.Result);
+        var results = ReceivedResults.Of(Machine, new Slot(sequence + 1), batch, Awaiter.NeedsWholeResults);
+        return OperationResultCodec.Decode(Assert.Single(results));
     }
 }

@@ -136,7 +136,10 @@ internal sealed class OperationSource(Prng random, WorkloadRates rates)
 
         var nested = new TransactionOperation(
             [Compare(one)], [new PutOperation(Bytes(other), value)], [Delete(other, number), Read(other)]);
-        return new TransactionOperation([Compare(random.Chance(0.5) ? one : other)], [put, nested, Read(one)], [nested]);
+
+        // No revision has what this range sees between the two writes.
+        var between = new RangeOperation(Bytes("key"), Bytes("kez"), Limit: 2, Revision: 0, MinModRevision: 0);
+        return new TransactionOperation([Compare(random.Chance(0.5) ? one : other)], [put, between, nested, Read(one)], [nested]);
     }
 
     private Comparison Compare(string key) => random.Next(1, 4) switch

@@ -76,9 +76,7 @@ internal sealed class RequestBook
             InvokedAt = ++lastPlace,
         };
         entries.Add(entry);
-        var call = ReadsViews && operation is RangeOperation range
-            ? new ViewCall(range, SliceTimes * (int)world.Random.Next(16, 400))
-            : null;
+        var call = ReadsViews && operation is RangeOperation ? CreateViewCall(operation) : null;
         var waiting = new Waiting(entry, whenOver, deadlineMilliseconds, call);
         Send(client, waiting, call is null ? entry.Bytes : OperationCodec.Encode(Caller.Wrap(caller, call.First)), kind);
     }
@@ -92,6 +90,8 @@ internal sealed class RequestBook
         client.Tell(Role.Client, new ClientRequest(request, operation, kind, waiting.DeadlineMilliseconds) { IsUrgent = isUrgent });
     }
 
+    private ViewCall CreateViewCall(Operation operation) => new(operation, SliceTimes * (int)world.Random.Next(16, 400));
+
     private void OnReply(string client, ClientResponse reply)
     {
         if (!pending.Remove((client, reply.RequestId), out var waiting))
@@ -101,12 +101,18 @@ internal sealed class RequestBook
 
         var kind = reply.Kind;
         var result = reply.Kind == ClientResponseKind.Done ? OperationResultCodec.Decode(reply.Result) : null;
+        if (result is OutlineResult)
+        {
+            world.Counters.Outlines++;
+            waiting = waiting with { Call = CreateViewCall(waiting.Entry.Operation) };
+        }
+
         if (result is not null && waiting.Call is { } call)
         {
             if (call.Continue(result) is { } step)
             {
                 world.Counters.Slices += step is ReadSliceOperation ? 1 : 0;
-                world.Counters.ViewsReopened += step is OpenViewOperation ? 1 : 0;
+                world.Counters.ViewsReopened += step is OpenViewOperation && result is FailedResult ? 1 : 0;
                 var stepKind = step is ViewStep ? RequestKind.SerializableRead : RequestKind.LinearizableRead;
                 Send(world.Find(client)!, waiting, OperationCodec.Encode(Caller.Wrap(waiting.Entry.Caller, step)), stepKind);
                 return;
@@ -116,6 +122,8 @@ internal sealed class RequestBook
             result = call.Result;
         }
 
+        // Whatever has become of the reading, a write that had an outline is done.
+        kind = waiting is { Call: not null, Entry.Kind: RequestKind.Write } && result is null ? ClientResponseKind.ResultUnknown : kind;
         waiting.Entry.Complete(++lastPlace, kind, result);
         Count(waiting.Entry);
         waiting.WhenOver(waiting.Entry);

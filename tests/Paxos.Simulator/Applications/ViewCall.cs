@@ -5,17 +5,17 @@ using Paxos.Protocol.Store.Views;
 namespace Paxos.Simulator.Applications;
 
 /// <summary>
-/// Reads one range from a view as a client node's process does: measures it, reads its slices, and opens it again when it is gone. The
-/// bytes are decoded into an ordinary result, which is judged with the rest of the history.
+/// Reads the keys of a range, or of a write's result, from a view as a client node's process does: measures it, reads its slices, and opens
+/// it again when it is gone. The bytes are decoded into an ordinary result, which is judged with the rest of the history.
 /// </summary>
-internal sealed class ViewCall(RangeOperation range, int sliceBytes)
+internal sealed class ViewCall(Operation operation, int sliceBytes)
 {
     private readonly List<byte> bytes = [];
     private CutAnswer? cut;
     private ViewResult? view;
 
-    /// <summary>No key fits into its ordinary result.</summary>
-    public Operation First => new BoundedReadOperation(range, BytesMax: 0, sliceBytes);
+    /// <summary>No key fits into the ordinary result of a range.</summary>
+    public Operation First => operation is RangeOperation ? new BoundedReadOperation(operation, BytesMax: 0, sliceBytes) : operation;
 
     /// <summary>When there is no next step: the answer, or null if the call has failed.</summary>
     public OperationResult? Result { get; private set; }
@@ -25,8 +25,11 @@ internal sealed class ViewCall(RangeOperation range, int sliceBytes)
     {
         switch (result)
         {
+            case OutlineResult written:
+                cut = new CutAnswer(operation, written.Outline, ResultRevision.Of(written));
+                return new OpenViewOperation(cut.Scans, sliceBytes);
             case ViewResult opened:
-                cut ??= new CutAnswer(range, opened.Outline!, opened.Revision);
+                cut ??= new CutAnswer(operation, opened.Outline!, opened.Revision);
                 view = opened;
                 break;
             case SliceResult slice:
@@ -40,18 +43,28 @@ internal sealed class ViewCall(RangeOperation range, int sliceBytes)
                 return null;
         }
 
-        if (view!.Sizes is not [var size])
+        if (view!.Sizes.Count == 0)
         {
             return new MeasureViewOperation(view.View);
         }
 
-        if (bytes.Count < size.Bytes)
+        if (bytes.Count < view.Sizes.Sum(size => size.Bytes))
         {
             return new ReadSliceOperation(view.View, bytes.Count / sliceBytes);
         }
 
-        Result = new RangeResult(cut!.Revision, Decode(bytes.ToArray()), size.More, size.Count);
+        Result = cut!.Complete([.. SplitByScan(view.Sizes)]);
         return null;
+    }
+
+    private IEnumerable<RangeResult> SplitByScan(IReadOnlyList<ScanSize> sizes)
+    {
+        var offset = 0;
+        foreach (var size in sizes)
+        {
+            yield return new RangeResult(0, Decode([.. bytes.GetRange(offset, (int)size.Bytes)]), size.More, size.Count);
+            offset += (int)size.Bytes;
+        }
     }
 
     private static List<KeyValue> Decode(byte[] entries)

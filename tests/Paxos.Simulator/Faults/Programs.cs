@@ -10,8 +10,9 @@ namespace Paxos.Simulator.Faults;
 /// </summary>
 internal sealed class Programs
 {
+    private const string Newer = "0.9.0";
+
     private static readonly string Older = $"{ClusterVersion.Initial}.0";
-    private static readonly string Newer = $"{ClusterVersion.Newest}.0";
 
     private readonly World world;
     private bool allowsOlder;

@@ -92,6 +92,11 @@ internal sealed record ClusterPlan(Feature Features, Topology Topology, FaultRat
                 new ProtocolOptions { TrimCopies = 1, SnapshotSlots = random.Chance(0.5) ? (int)random.Next(20, 60) : 16_384 },
             _ => DrawSizes(random, topology),
         };
+        if (scenario.Has(Feature.Views))
+        {
+            options = options with { WholeResultBytesMax = (int)new Prng(scenario.Seed).Next(0, 100) };
+        }
+
         if (scenario.Has(Feature.ValueFiles))
         {
             options = options with { Values = ValueFaults.DrawLimits(random), SweepMilliseconds = 200 };

@@ -122,12 +122,15 @@ internal static class EtcdStatus
         StoreError.ReplicaUnavailable => new Status(StatusCode.Unavailable, $"etcdserver: {failed.Message}"),
         StoreError.NoRoomToSort => Exhausted(failed.Message),
 
-        // The operation was done, but its result is no longer known: to the caller this is a write without a response.
-        StoreError.ResultForgotten => Timeout,
+        StoreError.ResultForgotten => Unread(string.Empty, "no running learner has kept it"),
 
         // etcd has no such limits, so there is no text that its clients would recognise.
         _ => Invalid(failed.Message),
     };
+
+    /// <summary>For a write that is done. A timeout would say that this is unknown, and callers might send it again.</summary>
+    public static Status Unread(string when, string reason) =>
+        Exhausted($"the request was executed{when}, but its response could not be read ({reason})");
 
     private static Status Invalid(string text) => new(StatusCode.InvalidArgument, $"etcdserver: {text}");
 
@@ -149,7 +152,7 @@ internal static class EtcdErrors
         {
             return await call();
         }
-        catch (RpcException failure) when (failure.StatusCode != StatusCode.Unknown)
+        catch (RpcException failure) when (failure.StatusCode is not (StatusCode.Unknown or StatusCode.OK))
         {
             throw Unknown(failure.Status.Detail);
         }

@@ -16,8 +16,7 @@ namespace Paxos.Node.ClientApi.OwnApi;
 internal sealed class StoreService(
     RequestStages stages,
     INodeStatusSource status,
-    ResponseBudget budget,
-    SlowCallers slowCallers,
+    WholeRanges ranges,
     TimeProvider timeProvider) : Store.StoreBase
 {
     // The default deadline of 5 s outlasts an election, and is short enough for interactive use.
@@ -50,13 +49,16 @@ internal sealed class StoreService(
     {
         var operation = new CompareAndSetOperation(request.Key.Memory, request.Value.Memory, request.ExpectedModRevision);
         var summary = new RequestSummary("cas", request.Key.Memory);
-        var result = await gateway.RunAsync<CompareAndSetResult>(operation, RequestKind.Write, summary, context);
-        return new CompareAndSetResponse
+        var result = await gateway.RunAsync<OperationResult>(operation, RequestKind.Write, summary, context);
+        if (result is not OutlineResult { Outline: CompareAndSetResult failed })
         {
-            Succeeded = result.Succeeded,
-            Revision = result.Revision,
-            Current = result.Current is { } current ? ToWire(current) : null,
-        };
+            return ToWire((CompareAndSetResult)result);
+        }
+
+        var key = new RangeOperation(operation.Key, default, Limit: 0, failed.Revision, MinModRevision: 0);
+        using var current =
+            await ranges.ReadAsync(gateway, key, RequestKind.LinearizableRead, summary: null, context, context.CancellationToken);
+        return await current.RespondAsync(ToWire(failed with { Current = current.Result.KeyValues[0] }), context);
     }
 
     public override async Task<CompactResponse> Compact(CompactRequest request, ServerCallContext context)
@@ -77,19 +79,19 @@ internal sealed class StoreService(
         };
         var operation = new RangeOperation(
             request.Key.Memory, request.RangeEnd.Memory, request.Limit, request.Revision, request.MinModRevision);
-        using var reservation = await budget.ReserveBufferedAsync(operation, StoreLimits.ResponseBytesMax, gateway, context);
-        var result = await gateway.RunAsync<RangeResult>(operation, kind, new RequestSummary("read", request.Key.Memory), context);
-        var response = new RangeResponse { Revision = result.Revision, More = result.More, Count = result.Count };
-        response.Kvs.AddRange(result.KeyValues.Select(ToWire));
-        if (reservation is null)
-        {
-            return response;
-        }
-
-        // Resizes the memory reservation to the actual result.
-        budget.Settle(reservation, result);
-        return await new ResponseWriter(context, slowCallers, context.CancellationToken).WriteIfLargeAsync(response);
+        var summary = new RequestSummary("read", request.Key.Memory);
+        using var page = await ranges.ReadAsync(gateway, operation, kind, summary, context, context.CancellationToken);
+        var response = new RangeResponse { Revision = page.Result.Revision, More = page.Result.More, Count = page.Result.Count };
+        response.Kvs.AddRange(page.Result.KeyValues.Select(ToWire));
+        return await page.RespondAsync(response, context);
     }
+
+    private static CompareAndSetResponse ToWire(CompareAndSetResult result) => new()
+    {
+        Succeeded = result.Succeeded,
+        Revision = result.Revision,
+        Current = result.Current is { } current ? ToWire(current) : null,
+    };
 
     private static WriteResponse ToWire(WrittenResult written) => new()
     {

@@ -42,6 +42,10 @@ internal readonly record struct RequestTimeouts(TimeSpan WriteTime, TimeSpan Ele
     public static TimeSpan Left(TimeSpan timeout, TimeSpan elapsed) =>
         TimeSpan.FromTicks(Math.Max(TimeSpan.TicksPerMillisecond, (timeout - elapsed).Ticks));
 
+    /// <summary>A caller's time less the <see cref="ResponseMargin"/>.</summary>
+    public static TimeSpan WithoutMargin(TimeSpan callerTime) =>
+        callerTime - (callerTime / 5 < ResponseMargin ? callerTime / 5 : ResponseMargin);
+
     /// <summary>
     /// Until a write's latency has been measured, the cluster is assumed to be slow: otherwise a timeout that is too short for the first
     /// write would never grow.
@@ -55,9 +59,7 @@ internal readonly record struct RequestTimeouts(TimeSpan WriteTime, TimeSpan Ele
     /// </summary>
     public TimeSpan ForCaller(TimeSpan callerTime, RequestKind kind)
     {
-        var storeTime = callerTime < ResponseMargin && IsRoleReady
-            ? callerTime + ResponseMargin
-            : callerTime - (callerTime / 5 < ResponseMargin ? callerTime / 5 : ResponseMargin);
+        var storeTime = callerTime < ResponseMargin && IsRoleReady ? callerTime + ResponseMargin : WithoutMargin(callerTime);
         return TimeSpan.FromTicks(Math.Clamp(storeTime.Ticks, TimeSpan.TicksPerMillisecond, (Maximum + AllowanceFor(kind)).Ticks));
     }
 }

@@ -234,6 +234,10 @@ internal class StoreGateway(RequestStages stages, INodeStatusSource status, Time
         return callerTime > TimeSpan.Zero ? Timeouts.ForCaller(callerTime, kind) : throw new RpcException(GrpcHeaders.Expired);
     }
 
+    /// <summary>How long a call can wait, and still tell its caller why it has failed.</summary>
+    public TimeSpan TimeLeftOf(ServerCallContext context, TimeSpan limit) =>
+        TimeSpan.FromTicks(Math.Min(limit.Ticks, RequestTimeouts.WithoutMargin(context.Deadline - timeProvider.GetUtcNow().UtcDateTime).Ticks));
+
     /// <summary>The rule that an operation breaks in this API, or null.</summary>
     protected virtual FailedResult? CheckOperation(Operation operation) => OperationRules.Check(operation, OperationLimits.Basic);
 

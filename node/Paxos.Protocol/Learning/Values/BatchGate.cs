@@ -100,22 +100,22 @@ internal sealed class BatchGate(BaseNode node, AppliedState state, ValueStorage 
     }
 
     /// <summary>Applies or continues a batch for which <see cref="TryPass"/> returned true.</summary>
-    /// <returns>Null if it has paused, or has read a damaged value that was not prefetched and stays partly applied.</returns>
-    public IReadOnlyList<ApplyResult>? Apply(Slot slot, Batch batch)
+    /// <returns>False if it has paused, or has read a damaged value that was not prefetched and stays partly applied.</returns>
+    public bool Apply(Slot slot, Batch batch, IResultReceiver receiver)
     {
         // Attach before and after: a restore may have replaced the store, and the batch may enable value files.
         AttachBetweenBatches();
         try
         {
-            var results = state.Apply(slot, batch);
+            var isComplete = state.Apply(slot, batch, receiver);
             AttachBetweenBatches();
-            return results;
+            return isComplete;
         }
         catch (ValueUnreadableException failure)
         {
             state.IsPartlyApplied = true;
             values.Reads.MarkDamaged(failure.Value.Name, failure.Value.Place);
-            return null;
+            return false;
         }
     }
 

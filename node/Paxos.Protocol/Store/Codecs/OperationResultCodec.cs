@@ -50,6 +50,7 @@ public static class OperationResultCodec
         StatisticsResult { SeparatedBytes: 0 } it => EncodeStatistics(it, writer.Kind(ResultKind.Statistics)),
         StatisticsResult it => EncodeStatistics(it, writer.Kind(ResultKind.StatisticsWithSeparatedBytes).SignedVarint(it.SeparatedBytes)),
         ViewResult it => EncodeView(it, writer.Kind(ResultKind.View)),
+        OutlineResult it => Encode(it.Outline, writer.Kind(ResultKind.Outline)),
         SliceResult it => writer.Kind(ResultKind.Slice).Fixed32((uint)it.Overhang).Raw(it.Bytes.Span),
         QuotasResult it => writer.Kind(ResultKind.Quotas).QuotasResult(it),
         SurveyResult it => writer.Kind(ResultKind.Survey).SurveyResult(it),
@@ -107,6 +108,7 @@ public static class OperationResultCodec
             {
                 Outline = reader.Boolean() ? Decode(ref reader, depth + 1) : null,
             },
+            ResultKind.Outline when depth == 0 => new OutlineResult(Decode(ref reader, depth + 1)),
             ResultKind.Slice => DecodeSlice(ref reader),
             ResultKind.Quotas => reader.QuotasResult(),
             ResultKind.Survey => reader.SurveyResult(),
@@ -114,7 +116,7 @@ public static class OperationResultCodec
             ResultKind.LeaseSurvey => reader.LeaseSurveyResult(),
             ResultKind.Replica or ResultKind.ReplicaWithSummaries => DecodeReplica(ClusterVersion.Initial, kind, ref reader),
             ResultKind.ReplicaAtVersion => DecodeReplica(ClusterVersion.Read(ref reader), (ResultKind)reader.Byte(), ref reader),
-            _ => throw new EncodingException($"A result's kind must be 1 to 29, and kind 20 cannot be nested. It is {kind:D}."),
+            _ => throw new EncodingException($"A result's kind must be 1 to 30, and 20 and 30 cannot be nested. It is {kind:D}."),
         };
     }
 

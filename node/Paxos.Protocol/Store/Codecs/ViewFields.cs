@@ -28,8 +28,10 @@ internal static class ViewFields
         BoundedReadOperation it => OperationCodec.Encode(
             it.Read, writer.Kind(ViewOperationKind.BoundedRead).Varint((ulong)it.BytesMax).Varint((ulong)it.SliceBytes)),
         // A scan is one range or event list to stream. Field is its protobuf field number in etcd's response.
-        OpenViewOperation it => writer.Kind(ViewOperationKind.OpenView).Varint((ulong)it.SliceBytes)
-            .List(it.Scans, static (writer, scan) => OperationCodec.Encode(scan.Source, writer).Byte((byte)scan.Field)),
+        OpenViewOperation it when it.Scans.Any(scan => scan.LaterChanges > 0) =>
+            writer.Kind(ViewOperationKind.OpenViewWithinRevision).OpenView(it)
+                .List(it.Scans, static (writer, scan) => writer.Varint((ulong)scan.LaterChanges)),
+        OpenViewOperation it => writer.Kind(ViewOperationKind.OpenView).OpenView(it),
         // Continues computing the size of the response.
         MeasureViewOperation it => writer.Kind(ViewOperationKind.MeasureView).Fixed64(it.View),
         ReadSliceOperation it => writer.Kind(ViewOperationKind.ReadSlice).Fixed64(it.View).Varint((ulong)it.Index),
@@ -58,6 +60,12 @@ internal static class ViewFields
                 return new BoundedReadOperation(readInner(ref reader), bytesMax, sliceBytes);
             case ViewOperationKind.OpenView:
                 return ReadOpenView(ref reader, readInner);
+            case ViewOperationKind.OpenViewWithinRevision:
+                var open = ReadOpenView(ref reader, readInner);
+                var changes = reader.List(static (ref reader) => reader.NonNegativeInt());
+                return changes.Count == open.Scans.Count
+                    ? open with { Scans = [.. open.Scans.Zip(changes, (scan, count) => scan with { LaterChanges = count })] }
+                    : throw new EncodingException($"A view with {open.Scans.Count} scans has {changes.Count} numbers of changes.");
             case ViewOperationKind.MeasureView:
                 return new MeasureViewOperation(reader.Fixed64());
             case ViewOperationKind.ReadSlice:
@@ -75,7 +83,7 @@ internal static class ViewFields
                 return new RetainedChangesOperation(
                     readInner(ref reader) as ChangesOperation ?? throw new EncodingException("Only changes are retained."));
             case var kind:
-                throw new UnsupportedFormatException($"The kind of a view's operation must be 1 to 9. It is {kind:D}.");
+                throw new UnsupportedFormatException($"The kind of a view's operation must be 1 to 10. It is {kind:D}.");
         }
     }
 
@@ -84,6 +92,9 @@ internal static class ViewFields
 
     public static IReadOnlyList<ScanSize> ScanSizes(this ref ByteReader reader) =>
         reader.List(static (ref reader) => new ScanSize(reader.SignedVarint(), reader.Boolean(), reader.SignedVarint()));
+
+    private static ByteWriter OpenView(this ByteWriter writer, OpenViewOperation open) => writer.Varint((ulong)open.SliceBytes)
+        .List(open.Scans, static (writer, scan) => OperationCodec.Encode(scan.Source, writer).Byte((byte)scan.Field));
 
     private static OpenViewOperation ReadOpenView(ref ByteReader reader, ItemReader<Operation> readInner)
     {

@@ -20,11 +20,7 @@ internal sealed class KeyOperations(KeySpace keys, LeaseTable leases, WorkBudget
     // The puts and deletions that the operation will make.
     private readonly List<Operation> writes = [];
     private readonly QuotaCheck quotas = new(keys);
-
-    // The bytes still available for keys and values in the result.
-    private long bytesLeft;
-
-    private bool isTruncated;
+    private readonly ResultBudget resultBudget = new();
 
     // Found by the writer's first pass: how many keys the second one visits, and whether it changes any.
     private long keysToVisit;
@@ -38,19 +34,19 @@ internal sealed class KeyOperations(KeySpace keys, LeaseTable leases, WorkBudget
     public OperationCounts Counts => new(puts, deletions, ranges, transactions);
 
     /// <summary>Whether the last result omits keys because of its size limit.</summary>
-    public bool IsTruncated => isTruncated;
+    public bool IsTruncated => resultBudget.IsTruncated;
 
     private ChangeHistory State => view?.History ?? keys.History;
 
-    /// <summary>Executes a put, a deletion, a range or a transaction.</summary>
-    public Resumable<OperationResult> Run(Operation operation) =>
-        Run(operation, operation is RangeOperation ? StoreLimits.ResponseBytesMax : StoreLimits.WriteResponseBytesMax);
+    /// <summary>The size of keys and values at which the result of an operation is truncated, unless its sender names another.</summary>
+    public static long ResultBytesMaxOf(Operation operation) =>
+        operation is RangeOperation ? StoreLimits.ResponseBytesMax : StoreLimits.WriteResponseBytesMax;
 
-    /// <summary>The same, with a result of at most <paramref name="bytesMax"/> in keys and values.</summary>
-    public async Resumable<OperationResult> Run(Operation operation, long bytesMax)
+    /// <summary>Executes a put, a deletion, a range or a transaction. <see cref="ResultBudget.Begin"/> describes the limits.</summary>
+    /// <returns>An <see cref="OutlineResult"/> if the result would be longer than <paramref name="usefulBytesMax"/>.</returns>
+    public async Resumable<OperationResult> Run(Operation operation, long bytesMax, long usefulBytesMax = long.MaxValue)
     {
-        bytesLeft = bytesMax;
-        isTruncated = false;
+        resultBudget.Begin(bytesMax, usefulBytesMax);
         keysToVisit = 0;
         hasWrites = false;
         comparisonResults.Clear();
@@ -61,7 +57,8 @@ internal sealed class KeyOperations(KeySpace keys, LeaseTable leases, WorkBudget
             keys.BeginOperation(keysToVisit);
         }
 
-        return rejection ?? await Execute(operation);
+        var result = rejection ?? await Execute(operation);
+        return resultBudget.IsAbandoned ? OutlineResult.Of(result) : result;
     }
 
     /// <summary>The error for a plain put that would exceed a prefix quota; null if it fits.</summary>
@@ -181,17 +178,15 @@ internal sealed class KeyOperations(KeySpace keys, LeaseTable leases, WorkBudget
             results[index] = await Execute(chosen[index]);
         }
 
-        return new TransactionResult(holds, State.Revision, results) { IsTruncated = isTruncated };
+        return new TransactionResult(holds, State.Revision, results) { IsTruncated = IsTruncated };
     }
 
     private async Resumable<OperationResult> Read(RangeOperation range)
     {
         ranges++;
-        var page = new RangePage(range, bytesLeft);
-        var result = await NewReader().Read(range, page);
-        bytesLeft -= page.Bytes;
-        isTruncated |= result.More && (range.Limit <= 0 || result.KeyValues.Count < range.Limit);
-        return result;
+        return resultBudget.IsAbandoned && !range.HasCountOnly
+            ? new RangeResult(State.Revision, [], More: true, Count: 0)
+            : await NewReader().Read(range, new RangePage(range, resultBudget));
     }
 
     private WrittenResult Put(PutOperation put)
@@ -229,16 +224,5 @@ internal sealed class KeyOperations(KeySpace keys, LeaseTable leases, WorkBudget
         }
     }
 
-    private bool TryReserveResultBytes(KeyHistory history)
-    {
-        var size = history.Key.Length + history.Newest.Value.Length + StoreLimits.KeyOverheadBytes;
-        if (size > bytesLeft)
-        {
-            isTruncated = true;
-            return false;
-        }
-
-        bytesLeft -= size;
-        return true;
-    }
+    private bool TryReserveResultBytes(KeyHistory history) => resultBudget.TryTake(history.Key.Length, history.Newest.Value.Length);
 }

@@ -78,14 +78,11 @@ public sealed partial class KeyValueStore
     /// <summary>The budget of the writer. Each read in the event loop gets one of the same size.</summary>
     internal WorkBudget Budget => keys.Budget;
 
-    /// <summary>
-    /// Receives a view (an immutable copy of the store) after a write whose response was truncated, so that the rest stays readable despite
-    /// compactions.
-    /// </summary>
-    internal Action<StoreView>? OnResponseTruncated { get; set; }
+    /// <summary>Called when the keys in the result of a write are still to be read, so that they stay readable despite compactions.</summary>
+    internal Action? OnOutlined { get; set; }
 
-    /// <summary>Receives a view before each compaction, for watches that have not read that history yet.</summary>
-    internal Action<StoreView>? OnCompacting { get; set; }
+    /// <summary>Called before each compaction, so that a view can be held for calls that have not read that history yet.</summary>
+    internal Action? OnCompacting { get; set; }
 
     /// <summary>Whether memory of compacted revisions is still to be freed.</summary>
     public bool IsSweeping => keys.Sweep is not null;
@@ -148,17 +145,11 @@ public sealed partial class KeyValueStore
     internal OperationResult Apply(Operation operation, long untilRevision) => Budget.Finish(ApplyInSteps(operation, untilRevision));
 
     /// <summary>The same within <see cref="Budget"/>. While it is paused the store may be read, but not changed.</summary>
-    internal async Resumable<OperationResult> ApplyInSteps(Operation operation, long untilRevision)
+    /// <param name="usefulBytesMax">A result that would be longer may be replaced by an <see cref="OutlineResult"/>.</param>
+    internal async Resumable<OperationResult> ApplyInSteps(Operation operation, long untilRevision, long usefulBytesMax = long.MaxValue)
     {
-        var result = await Run(operation, Budget, untilRevision);
+        var result = await Run(operation, Budget, untilRevision, usefulBytesMax);
         keys.EndOperation();
-        if (operations.IsTruncated && result is not FailedResult
-            && Caller.Unwrap(operation).Inner is PutOperation or DeleteRangeOperation or TransactionOperation
-            && !OperationRules.IsReadOnly(operation))
-        {
-            OnResponseTruncated?.Invoke(Snapshot());
-        }
-
         return result;
     }
 
@@ -284,7 +275,7 @@ public sealed partial class KeyValueStore
 
     /// <summary>Executes an authorized range, or a transaction of ranges, on a view. Any thread may call it.</summary>
     internal Resumable<OperationResult> ReadFrom(StoreView view, Operation read, WorkBudget budget) =>
-        new KeyOperations(keys, leases, budget, view).Run(read);
+        new KeyOperations(keys, leases, budget, view).Run(read, KeyOperations.ResultBytesMaxOf(read));
 
     /// <inheritdoc cref="KeySpace.MeasureKeptAlive"/>
     internal long MeasureKeptAlive(StoreView view, HashSet<VersionPage> counted) => keys.MeasureKeptAlive(view, counted);
@@ -322,7 +313,7 @@ public sealed partial class KeyValueStore
         Sweep = keys.Sweep,
     };
 
-    private Resumable<OperationResult> Run(Operation operation, WorkBudget budget, long untilRevision)
+    private Resumable<OperationResult> Run(Operation operation, WorkBudget budget, long untilRevision, long usefulBytesMax = long.MaxValue)
     {
         (var caller, operation) = Caller.Unwrap(operation);
         if ((OperationRules.Check(operation) ?? FindRefusal(caller, operation)) is { } failure)
@@ -333,9 +324,10 @@ public sealed partial class KeyValueStore
         return operation switch
         {
             PutOperation or DeleteRangeOperation or RangeOperation or TransactionOperation =>
-                (budget == Budget ? operations : reads).Run(operation),
+                (budget == Budget ? operations : reads).Run(operation, KeyOperations.ResultBytesMaxOf(operation), usefulBytesMax),
             RevokeLeaseOperation revoke => leasing.Revoke(revoke.Lease),
-            TimeToLiveOperation query => leasing.ReadTimeToLive(query),
+            TimeToLiveOperation query => leasing.ReadTimeToLive(query, usefulBytesMax),
+            CompareAndSetOperation compare => CompareAndSet(compare, usefulBytesMax),
             ChangesOperation changes => ReadChanges(changes, untilRevision, budget),
             ReplicaOperation step => replication.Run(step, alarms.Active.Count > 0, untilRevision),
             HashOperation hash => Current().Hash(hash.Revision, budget),
@@ -348,7 +340,6 @@ public sealed partial class KeyValueStore
     private OperationResult RunInOneStep(Caller? caller, Operation operation) => operation switch
     {
         AppendOperation append => Append(append),
-        CompareAndSetOperation compare => CompareAndSet(compare),
         CompactOperation compact => Compact(compact.Revision),
         // Bumps the revision after a restore.
         AdvanceOperation advance => Advance(advance.Revision),
@@ -408,13 +399,16 @@ public sealed partial class KeyValueStore
         return new WrittenResult(Revision, key);
     }
 
-    private OperationResult CompareAndSet(CompareAndSetOperation compare)
+    private OperationResult CompareAndSet(CompareAndSetOperation compare, long usefulBytesMax)
     {
         var history = keys.Keys.Find(compare.Key.Span);
-        var current = history is { IsLive: true } ? StoreView.ToKeyValue(compare.Key, history.Value.Newest) : null;
-        if ((current?.ModRevision ?? 0) != compare.ExpectedModRevision)
+        var current = history?.Newest ?? default;
+        if ((current.IsTombstone ? 0 : current.ModRevision) != compare.ExpectedModRevision)
         {
-            return new CompareAndSetResult(false, Revision, current);
+            var failed = new CompareAndSetResult(false, Revision, null);
+            return current.IsTombstone ? failed
+                : current.Value.Length > usefulBytesMax ? new OutlineResult(failed)
+                : failed with { Current = StoreView.ToKeyValue(compare.Key, current) };
         }
 
         if (operations.FindQuotaRefusal(compare.Key, compare.Value) is { } refusal)
@@ -438,7 +432,7 @@ public sealed partial class KeyValueStore
             return StoreFailures.Future(revision, Revision);
         }
 
-        OnCompacting?.Invoke(Snapshot());
+        OnCompacting?.Invoke();
         keys.Compact(revision);
         return new CompactedResult(Revision);
     }

@@ -38,7 +38,8 @@ internal sealed class LeaseOperations(KeyValueStore store, KeySpace keys, LeaseT
 
     public Resumable<OperationResult> Revoke(long id) => leases.Find(id) is { } lease ? End(lease) : StoreFailures.LeaseNotFound(id);
 
-    public async Resumable<OperationResult> ReadTimeToLive(TimeToLiveOperation query)
+    /// <returns>An <see cref="OutlineResult"/> if the result would be longer than <paramref name="usefulBytesMax"/>.</returns>
+    public async Resumable<OperationResult> ReadTimeToLive(TimeToLiveOperation query, long usefulBytesMax)
     {
         if (leases.Find(query.Lease) is not { } lease)
         {
@@ -48,21 +49,40 @@ internal sealed class LeaseOperations(KeyValueStore store, KeySpace keys, LeaseT
         var secondsLeft = store.Replica.Rules.AcceptsWrites
             ? Math.Max(lease.EndsAt - store.ClusterTime, 0) / 1_000
             : lease.TimeToLiveSeconds;
-        var attachedKeys = new List<ReadOnlyMemory<byte>>();
-        var bytesLeft = query.HasKeys ? StoreLimits.WriteResponseBytesMax : 0;
+        var result = new TimeToLiveResult(store.Revision, lease.Id, secondsLeft, lease.TimeToLiveSeconds, []);
+        var size = new ResultBudget().Begin(query.HasKeys ? StoreLimits.WriteResponseBytesMax : 0);
+        var count = 0;
         foreach (var key in leases.KeysOf(lease.Id))
         {
             await keys.Budget.PauseIfSpent(1);
-            bytesLeft -= key.Length + StoreLimits.KeyOverheadBytes;
-            if (bytesLeft < 0)
+            if (!size.TryTake(key.Length, valueBytes: 0))
             {
                 break;
             }
 
+            // Each key is encoded with its length.
+            usefulBytesMax -= key.Length + 1;
+            if (usefulBytesMax < 0)
+            {
+                return new OutlineResult(result);
+            }
+
+            count++;
+        }
+
+        var attachedKeys = new List<ReadOnlyMemory<byte>>(count);
+        foreach (var key in leases.KeysOf(lease.Id))
+        {
+            if (attachedKeys.Count == count)
+            {
+                break;
+            }
+
+            await keys.Budget.PauseIfSpent(1);
             attachedKeys.Add(key.ToArray());
         }
 
-        return new TimeToLiveResult(store.Revision, lease.Id, secondsLeft, lease.TimeToLiveSeconds, attachedKeys);
+        return result with { Keys = attachedKeys };
     }
 
     // The keys are deleted in the order of their bytes, all at one revision.

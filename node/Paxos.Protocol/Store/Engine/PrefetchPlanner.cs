@@ -18,19 +18,14 @@ internal sealed class PrefetchPlanner(KeySpace keys, List<ColdValue> uncached, W
     // Read-ahead: a watch that needs the disk also loads the values of its next responses, so that many reads run in parallel.
     private const int ReadAheadBytes = 16 * StoreLimits.ChangesBytesMax;
 
-    private long bytesLeft;
+    private readonly ResultBudget result = new();
 
     /// <summary>Adds an operation that is well-formed and allowed.</summary>
     /// <param name="changesUntil">The last revision that a watch will read.</param>
     /// <returns>The output so far.</returns>
     public async Resumable<List<ColdValue>> Add(Operation operation, long changesUntil)
     {
-        bytesLeft = operation switch
-        {
-            BoundedReadOperation bounded => bounded.BytesMax,
-            RangeOperation => StoreLimits.ResponseBytesMax,
-            _ => StoreLimits.WriteResponseBytesMax,
-        };
+        result.Begin(operation is BoundedReadOperation { BytesMax: var bytesMax } ? bytesMax : KeyOperations.ResultBytesMaxOf(operation));
         switch (operation)
         {
             case ChangesOperation changes:
@@ -67,17 +62,11 @@ internal sealed class PrefetchPlanner(KeySpace keys, List<ColdValue> uncached, W
                 keys.Keys.Find(put.Key.Span)?.Newest.Value.Read();
                 break;
             case DeleteRangeOperation { ReturnsPrevious: true } delete:
-                foreach (var history in keys.Keys.Within(new KeyRange(delete.Key, delete.RangeEnd)).TakeWhile(_ => bytesLeft > 0))
-                {
-                    await budget.PauseIfSpent();
-                    bytesLeft -= history.IsLive ? history.Key.Length + history.Newest.Value.Read().Length : 0;
-                }
-
+                var previous = new RangeOperation(delete.Key, delete.RangeEnd, Limit: 0, Revision: 0, MinModRevision: 0);
+                await reader.Read(previous, new RangePage(previous, result));
                 break;
             case RangeOperation range when IsReadable(range) && (!skipsLongScans || reader.CountVisits(range) <= ViewLimits.LoopStepsMax):
-                var page = new RangePage(range, bytesLeft);
-                await reader.Read(range, page);
-                bytesLeft -= page.Bytes;
+                await reader.Read(range, new RangePage(range, result));
                 break;
             case TransactionOperation transaction:
                 var countBefore = uncached.Count;

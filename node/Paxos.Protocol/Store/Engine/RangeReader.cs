@@ -13,7 +13,7 @@ internal readonly struct RangeReader(KeyTree keys, ChangeLog changes, long curre
     private readonly KeyCounter counter = new(keys, changes);
 
     /// <summary>Reads at a revision that must be readable.</summary>
-    /// <param name="page">An empty page, which limits and counts the size of the result.</param>
+    /// <param name="page">An empty page, which limits the size of the result.</param>
     public async Resumable<RangeResult> Read(RangeOperation range, RangePage page)
     {
         var revision = range.Revision <= 0 ? currentRevision : range.Revision;
@@ -118,14 +118,11 @@ internal readonly struct RangeReader(KeyTree keys, ChangeLog changes, long curre
 }
 
 /// <summary>Collects the result of a range, up to the requested limit and the maximum size.</summary>
-internal sealed class RangePage(RangeOperation range, long bytesMax)
+internal sealed class RangePage(RangeOperation range, ResultBudget budget)
 {
     private readonly List<KeyValue> keyValues = [];
 
     public IReadOnlyList<KeyValue> KeyValues => keyValues;
-
-    /// <summary>The size of the keys and values collected.</summary>
-    public long Bytes { get; private set; }
 
     /// <summary>Whether a key did not fit. No other may be added after that.</summary>
     public bool More { get; private set; }
@@ -138,15 +135,13 @@ internal sealed class RangePage(RangeOperation range, long bytesMax)
             version = version with { Value = default };
         }
 
-        var size = key.Length + version.Value.Length + StoreLimits.KeyOverheadBytes;
         var isFull = range.Limit > 0 && keyValues.Count >= range.Limit;
-        if (isFull || Bytes + size > bytesMax)
+        if (isFull || !budget.TryTake(key.Length, version.Value.Length))
         {
             More = true;
             return;
         }
 
-        Bytes += size;
         keyValues.Add(StoreView.ToKeyValue(key, version));
     }
 }

@@ -87,7 +87,7 @@ public sealed class StoreView
         }
 
         var reader = new RangeReader(keys, Changes, Revision, NewBudget());
-        return reader.Read(range, new RangePage(range, StoreLimits.ResponseBytesMax)).GetResult();
+        return reader.Read(range, new RangePage(range, new ResultBudget().Begin(StoreLimits.ResponseBytesMax))).GetResult();
     }
 
     /// <summary>
@@ -186,6 +186,10 @@ public sealed class StoreView
 
         return null;
     }
+
+    internal FailedResult? CheckRevisions(IReadOnlyList<Scan> scans) => scans
+        .Select(scan => CheckRevision(scan.Revision) ?? (scan.LaterChanges > 0 ? CheckRevision(scan.Revision + 1) : null))
+        .FirstOrDefault(failure => failure is not null);
 
     internal IEnumerable<ViewedVersion> ListVersions(bool withCompacted)
     {

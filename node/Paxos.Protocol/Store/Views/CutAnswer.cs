@@ -1,8 +1,8 @@
 namespace Paxos.Protocol.Store.Views;
 
 /// <summary>
-/// Completes the result of a range, deletion or transaction that was truncated (cut) at the size limit of messages between nodes. etcd's
-/// clients expect all keys, so the omitted ones are streamed from the store's history.
+/// Completes a result whose keys were left out (cut) because of their size. etcd's clients expect all keys, so the omitted ones are
+/// streamed from the store's history.
 /// </summary>
 /// <remarks>
 /// The constructor derives <c>Scans</c>: range reads at fixed revisions that return the omitted keys. The caller has their sizes measured,
@@ -10,7 +10,7 @@ namespace Paxos.Protocol.Store.Views;
 /// key changes at most once per revision (rule M1 in protocol.md): each operation saw a key as it was either before or after the
 /// transaction.
 /// </remarks>
-public sealed partial class CutAnswer
+public sealed class CutAnswer
 {
     private readonly Operation operation;
     private readonly OperationResult result;
@@ -20,6 +20,7 @@ public sealed partial class CutAnswer
     // completed.
     private readonly List<KeyRange> writes;
     private int writesDone;
+    private int changesDone;
 
     /// <param name="revision">The store's revision after the operation.</param>
     public CutAnswer(Operation operation, OperationResult result, long revision)
@@ -30,7 +31,11 @@ public sealed partial class CutAnswer
         writes = [.. FindWrites(operation, result)];
 
         // A dry run, which only collects the scans.
-        Complete(operation, result, new ScanResolver(scan => { scans.Add(scan); return default; }, null));
+        Complete(operation, result, scan =>
+        {
+            scans.Add(scan);
+            return new RangeResult(0, [], More: false, Count: 0);
+        });
     }
 
     /// <summary>The store's revision after the operation.</summary>
@@ -41,9 +46,6 @@ public sealed partial class CutAnswer
 
     /// <summary>Whether the operation changed the store.</summary>
     public bool HasWritten => writes.Count > 0;
-
-    /// <summary>Whether a truncated range lies between two writes to its keys, so that no revision has the state that it read.</summary>
-    public bool IsUnreadable { get; private set; }
 
     private long RevisionBefore => HasWritten ? Revision - 1 : Revision;
 
@@ -56,15 +58,17 @@ public sealed partial class CutAnswer
         _ => false,
     };
 
-    /// <summary>The smallest key that is greater than <paramref name="key"/>.</summary>
-    public static byte[] KeyAfter(ReadOnlyMemory<byte> key) => [.. key.Span, 0];
-
     /// <summary>The complete result, with <paramref name="marker"/> as a placeholder for the keys of each non-empty scan.</summary>
-    public OperationResult Complete(IReadOnlyList<ScanSize> sizes, KeyValue marker)
+    public OperationResult Complete(IReadOnlyList<ScanSize> sizes, KeyValue marker) =>
+        Complete([.. sizes.Select(size => new RangeResult(0, size.Bytes > 0 ? [marker] : [], size.More, size.Count))]);
+
+    /// <summary>The complete result, from what each scan has found.</summary>
+    public OperationResult Complete(IReadOnlyList<RangeResult> found)
     {
         var next = 0;
         writesDone = 0;
-        return Complete(operation, result, new ScanResolver(_ => sizes[next++], marker));
+        changesDone = 0;
+        return Complete(operation, result, _ => found[next++]);
     }
 
     private static IEnumerable<(Operation First, OperationResult Second)> ZipResults(
@@ -82,71 +86,58 @@ public sealed partial class CutAnswer
 
     private static bool Overlap(KeyRange one, KeyRange other) => one.Contains(other.From.Span) || other.Contains(one.From.Span);
 
-    private OperationResult Complete(Operation inner, OperationResult innerResult, ScanResolver resolver)
+    private static RangeOperation AllOf(ReadOnlyMemory<byte> key, ReadOnlyMemory<byte> rangeEnd, long revision) =>
+        new(key, rangeEnd, Limit: 0, revision, MinModRevision: 0);
+
+    private OperationResult Complete(Operation inner, OperationResult innerResult, Func<Scan, RangeResult> read)
     {
         if (inner is TransactionOperation transaction && innerResult is TransactionResult executed)
         {
-            OperationResult[] results = [.. ZipResults(transaction, executed).Select(it => Complete(it.First, it.Second, resolver))];
+            OperationResult[] results = [.. ZipResults(transaction, executed).Select(it => Complete(it.First, it.Second, read))];
             return executed with { Results = results, IsTruncated = false };
         }
 
         var completed = (inner, innerResult) switch
         {
             (PutOperation { ReturnsPrevious: true } put, WrittenResult { Previous: null } written) =>
-                written with { Previous = FillPrevious(new KeyRange(put.Key, default), Scan.KeysField, resolver).FirstOrDefault() },
+                written with { Previous = ReadPrevious(put.Key, read) },
+            (CompareAndSetOperation compare, CompareAndSetResult compared) => compared with { Current = ReadPrevious(compare.Key, read) },
             (DeleteRangeOperation delete, DeletedResult deleted) when IsTruncated(delete, deleted) =>
-                deleted with { Previous = FillPrevious(new KeyRange(delete.Key, delete.RangeEnd), Scan.DeletedKeysField, resolver) },
-            (RangeOperation range, RangeResult read) when IsTruncated(range, read) => Fill(range, read, resolver),
+                deleted with { Previous = read(ScanHere(AllOf(delete.Key, delete.RangeEnd, revision: 0), Scan.DeletedKeysField)).KeyValues },
+            (RangeOperation range, RangeResult cut) when IsTruncated(range, cut) =>
+                read(ScanHere(range, Scan.KeysField)) with { Revision = cut.Revision },
             _ => innerResult,
         };
         writesDone += FindWrites(inner, innerResult).Count();
+        changesDone += innerResult switch
+        {
+            WrittenResult => 1,
+            DeletedResult deleted => (int)deleted.Deleted,
+            _ => 0,
+        };
         return completed;
     }
 
-    private RangeResult Fill(RangeOperation range, RangeResult read, ScanResolver resolver)
+    private KeyValue? ReadPrevious(ReadOnlyMemory<byte> key, Func<Scan, RangeResult> read) =>
+        read(new Scan(AllOf(key, default, RevisionBefore), Scan.KeysField)).KeyValues is [var previous] ? previous : null;
+
+    // The scan of a range as it was at this point of the transaction. One at a whole revision is cheaper, because the tree counts it.
+    private Scan ScanHere(RangeOperation range, int field)
     {
         var keys = new KeyRange(range.Key, range.RangeEnd);
-        var seesWrites = range.Revision <= 0 && FindEarlierWrites(keys).Any();
-        IsUnreadable |= seesWrites && writes.Skip(writesDone).Any(write => Overlap(write, keys));
-        var current = seesWrites ? Revision : RevisionBefore;
-        var revision = range.Revision > 0 ? range.Revision : current;
-        var size = resolver.Measure(new Scan(range with { Revision = revision }, Scan.KeysField));
-        return new RangeResult(read.Revision, size.Bytes > 0 ? [resolver.Marker!] : [], size.More, size.Count);
-    }
-
-    private List<KeyValue> FillPrevious(KeyRange keys, int field, ScanResolver resolver) =>
-    [
-        .. WithoutEarlierWrites(keys)
-            .Select(piece => new Scan(new RangeOperation(piece.From, piece.RangeEnd, Limit: 0, RevisionBefore, MinModRevision: 0), field))
-            .Where(scan => resolver.Measure(scan).Bytes > 0)
-            .Select(_ => resolver.Marker!),
-    ];
-
-    // Deletions may overlap, and only the first one that covers a key returns its previous value.
-    private IEnumerable<KeyRange> WithoutEarlierWrites(KeyRange keys)
-    {
-        var remaining = keys;
-        foreach (var write in FindEarlierWrites(keys).OrderBy(write => write.From, KeyComparer.Instance))
+        if (range.Revision > 0)
         {
-            if (KeyComparer.Instance.Compare(remaining.From, write.From) < 0)
-            {
-                yield return remaining with { RangeEnd = write.From };
-            }
-
-            var end = write.IsSingle ? KeyAfter(write.From) : write.RangeEnd;
-            if (write.IsUnbounded || remaining.IsSingle || !remaining.EndsAbove(end.Span))
-            {
-                yield break;
-            }
-
-            remaining = KeyComparer.Instance.Compare(remaining.From, end) < 0 ? remaining with { From = end } : remaining;
+            return new Scan(range, field);
         }
 
-        yield return remaining;
+        var before = new Scan(range with { Revision = RevisionBefore }, field);
+        if (!writes.Take(writesDone).Any(write => Overlap(write, keys)))
+        {
+            return before;
+        }
+
+        return writes.Skip(writesDone).Any(write => Overlap(write, keys))
+            ? before with { LaterChanges = changesDone }
+            : new Scan(range with { Revision = Revision }, field);
     }
-
-    private IEnumerable<KeyRange> FindEarlierWrites(KeyRange keys) => writes.Take(writesDone).Where(write => Overlap(write, keys));
-
-    // Supplies the size of each scan, and the placeholder that stands for its keys in the result.
-    private sealed record ScanResolver(Func<Scan, ScanSize> Measure, KeyValue? Marker);
 }

@@ -15,7 +15,7 @@ internal sealed record HeldView(ulong Id, NodeId Client, StoreView View, ViewRea
 
 /// <summary>
 /// The open views of a learner (a replica of the store), limited in number, age and memory. A view is held to stream a large response,
-/// after a write whose response was truncated, or before a compaction, for watches that still need that history.
+/// or before a compaction, for the watches and the results of writes that still need that history.
 /// </summary>
 /// <remarks>
 /// A view never delays compaction, which must be the same on all replicas. Instead it keeps the compacted data in memory, and is closed if
@@ -31,6 +31,9 @@ internal sealed class HeldViews(ViewLimits limits)
     private long sortBytes;
     private Instant now;
     private Instant checkedAt;
+
+    // When a write last had an outline for its result; null if none has since the last compaction.
+    private Instant? outlinedAt;
 
     public int Count => views.Count;
 
@@ -57,8 +60,8 @@ internal sealed class HeldViews(ViewLimits limits)
         {
             RemoveAll(_ => true);
             store = current;
-            store.OnResponseTruncated = view => Add(new HeldView(Id: 0, default, view, Reader: null) { UsedAt = now });
-            store.OnCompacting = limits.RetainedMilliseconds > 0 ? Retain : null;
+            store.OnOutlined = () => outlinedAt = now;
+            store.OnCompacting = OnCompacting;
         }
     }
 
@@ -90,7 +93,7 @@ internal sealed class HeldViews(ViewLimits limits)
 
     /// <summary>A view in which the revisions of all scans are readable.</summary>
     public StoreView? FindCovering(IReadOnlyList<Scan> scans) =>
-        views.Select(held => held.View).LastOrDefault(view => scans.All(scan => view.CheckRevision(scan.Revision) is null));
+        views.Select(held => held.View).LastOrDefault(view => view.CheckRevisions(scans) is null);
 
     /// <summary>The oldest pre-compaction view in which a revision is readable. The oldest can supply the most prev_kv values.</summary>
     public StoreView? FindRetained(long revision) => views.Find(held => held.IsRetained && held.View.CheckRevision(revision) is null)?.View;
@@ -132,6 +135,22 @@ internal sealed class HeldViews(ViewLimits limits)
 
     /// <summary>Closes all views of a state that cannot be read, so that no call continues in another of them.</summary>
     public void CloseAllOf(StoreView view) => RemoveAll(held => ReferenceEquals(held.View, view));
+
+    private void OnCompacting()
+    {
+        StoreView? view = null;
+        if (outlinedAt is { } usedAt && now.Since(usedAt) < ViewLimits.IdleMilliseconds)
+        {
+            view = store!.Snapshot();
+            Add(new HeldView(Id: 0, default, view, Reader: null) { UsedAt = usedAt });
+        }
+
+        outlinedAt = null;
+        if (limits.RetainedMilliseconds > 0)
+        {
+            Retain(view ?? store!.Snapshot());
+        }
+    }
 
     private void Retain(StoreView view)
     {

@@ -1,4 +1,5 @@
 using Paxos.Protocol.Store.Engine;
+using Paxos.Protocol.Store.Tree;
 using Paxos.Protocol.Store.Versions;
 
 namespace Paxos.Protocol.Store.Views;
@@ -19,7 +20,9 @@ internal abstract class ScanReader
     public virtual long Bytes => 0;
 
     public static ScanReader Create(StoreView view, Scan scan) =>
-        scan.Source is RangeOperation range ? new RangeScanReader(view, range) : new ChangeScanReader(view, (ChangesOperation)scan.Source);
+        scan.Source is RangeOperation range
+            ? new RangeScanReader(view, range, scan.LaterChanges)
+            : new ChangeScanReader(view, (ChangesOperation)scan.Source);
 
     /// <summary>The first walk, over all entries.</summary>
     public abstract IEnumerable<ScanEntry> Walk();
@@ -29,7 +32,7 @@ internal abstract class ScanReader
 }
 
 /// <summary>Scans the keys of a range. In key order it buffers nothing, and a cursor is the id of any version of the key.</summary>
-internal sealed class RangeScanReader(StoreView view, RangeOperation range) : ScanReader
+internal sealed class RangeScanReader(StoreView view, RangeOperation range, int laterChanges) : ScanReader
 {
     private readonly KeyRange keys = new(range.Key, range.RangeEnd);
     private readonly KeyCounter counter = new(view.Keys, view.Changes);
@@ -44,7 +47,7 @@ internal sealed class RangeScanReader(StoreView view, RangeOperation range) : Sc
     public override IEnumerable<ScanEntry> Walk()
     {
         // Count the range's keys in small steps; the partial counts add up to the total.
-        foreach (var partialCount in counter.ListTerms(keys, range.Revision))
+        foreach (var partialCount in laterChanges == 0 ? counter.ListTerms(keys, range.Revision) : CountEachKey())
         {
             Count += partialCount;
             yield return default;
@@ -72,11 +75,25 @@ internal sealed class RangeScanReader(StoreView view, RangeOperation range) : Sc
     public override IEnumerable<ScanEntry> From(long cursor) =>
         sortedIds is null ? WalkKeys(keys with { From = view.Keys.Pages.ReadKey(new VersionId(cursor)) }) : WalkSorted(cursor);
 
+    private IEnumerable<long> CountEachKey()
+    {
+        foreach (var history in view.Keys.Within(keys))
+        {
+            yield return history.TryReadAt(RevisionOf(history), out _) ? 1 : 0;
+        }
+    }
+
+    // A key changes at most once in a revision, so it is seen either before or after that change.
+    private long RevisionOf(KeyHistory history) =>
+        laterChanges > 0 && history.IndexAt(range.Revision + 1) is >= 0 and var index && history[index].Order < laterChanges
+            ? range.Revision + 1
+            : range.Revision;
+
     private IEnumerable<ScanEntry> WalkKeys(KeyRange remainingKeys)
     {
         foreach (var history in view.Keys.Within(remainingKeys))
         {
-            var id = history.FindAt(range.Revision);
+            var id = history.FindAt(RevisionOf(history));
             yield return id == default || id.IsTombstone ? default : Read(id.Bits, id);
         }
     }
@@ -94,9 +111,10 @@ internal sealed class RangeScanReader(StoreView view, RangeOperation range) : Sc
         var sorter = new RangeSorter(range, view.Keys.Pages, RangeSorter.CountKept(range, Count));
         foreach (var history in view.Keys.Within(keys))
         {
-            if (history.TryReadAt(range.Revision, out var version) && RangeReader.IsWanted(range, version))
+            var revision = RevisionOf(history);
+            if (history.TryReadAt(revision, out var version) && RangeReader.IsWanted(range, version))
             {
-                sorter.Add(history, range.Revision, version);
+                sorter.Add(history, revision, version);
             }
 
             yield return default;

@@ -29,7 +29,7 @@ public sealed class ViewTable(ViewLimits limits, Prng random)
 
     internal HeldViews Held => views;
 
-    /// <summary>Closes the views that exceed the limits. After the first tick, a write with a truncated response opens a view.</summary>
+    /// <summary>Closes the views that exceed the limits. After the first tick, a compaction may open one.</summary>
     public void Tick(KeyValueStore store, Instant now)
     {
         views.AttachStore(store, now);
@@ -230,8 +230,7 @@ public sealed class ViewTable(ViewLimits limits, Prng random)
             return (refusal, null);
         }
 
-        var current = store.Current();
-        var revisionError = open.Scans.Select(scan => current.CheckRevision(scan.Revision)).FirstOrDefault(IsFailure);
+        var revisionError = store.Current().CheckRevisions(open.Scans);
         var view = revisionError is null ? store.Snapshot() : views.FindCovering(open.Scans);
         return view is null ? (revisionError, null) : Open(query, view, open, outline: null, now);
 

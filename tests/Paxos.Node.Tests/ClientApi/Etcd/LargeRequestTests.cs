@@ -57,6 +57,8 @@ public sealed class LargeRequestTests
     [InlineData("put x, del b c, get a z, put z")]
     [InlineData("del y z, get a z, nested a z")]
     [InlineData("get a z, put a, nested b k, get a z")]
+    [InlineData("put a, get a z, put b")]
+    [InlineData("del b d, get a z, nested c f, get a z, del a z")]
     [Trait("Area", "slow")]
     public async Task A_large_response_to_a_transaction_has_what_a_small_one_has(string operations)
     {
@@ -69,17 +71,15 @@ public sealed class LargeRequestTests
         Assert.Equal(Shorten(expected), Shorten(actual));
     }
 
-    [Theory]
-    [InlineData("put a, get a z, put b", false)]
-    [InlineData("del a z", true)]
-    public async Task A_response_that_cannot_be_completed_says_that_the_write_happened(string operations, bool readsFail)
+    [Fact]
+    public async Task A_response_that_cannot_be_completed_says_that_the_write_happened()
     {
         await using var port = await FillAsync(valueBytes: 1_400_000);
-        port.Role.Instead = (request, _) => readsFail && request.Kind != RequestKind.Write
+        port.Role.Instead = (request, _) => request.Kind != RequestKind.Write
             ? new ClientResponse(request.RequestId, ClientResponseKind.Unavailable, default, "")
             : null;
 
-        var refusal = await RefusalAsync(port.Kv.TxnAsync(Parse(operations)));
+        var refusal = await RefusalAsync(port.Kv.TxnAsync(Parse("del a z")));
 
         Assert.StartsWith($"etcdserver: the request was executed at revision {port.Role.Revision},", refusal, StringComparison.Ordinal);
     }

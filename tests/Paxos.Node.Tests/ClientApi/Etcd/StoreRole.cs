@@ -1,10 +1,13 @@
 using Paxos.Protocol;
 using Paxos.Protocol.Encoding;
+using Paxos.Protocol.Log;
 using Paxos.Protocol.Messages;
+using Paxos.Protocol.Sessions;
 using Paxos.Protocol.Store;
 using Paxos.Protocol.Store.Codecs;
 using Paxos.Protocol.Store.Engine;
 using Paxos.Protocol.Store.Views;
+using Paxos.Testing.Store;
 
 namespace Paxos.Node.Tests.ClientApi.Etcd;
 
@@ -13,9 +16,22 @@ namespace Paxos.Node.Tests.ClientApi.Etcd;
 /// </summary>
 internal sealed class StoreRole
 {
-    private readonly KeyValueStore store = new();
+    private static readonly SessionId Session = SessionId.Of(Slot.First, 0);
+
+    private readonly StateMachine machine = new(sessionTimeToLiveMilliseconds: long.MaxValue);
+    private readonly KeyValueStore store;
     private readonly List<ClientRequest> waiting = [];
     private ViewTable views = new(ViewLimits.Default, new Prng(1));
+    private ulong sequence;
+
+    public StoreRole()
+    {
+        store = machine.Store;
+        machine.Apply(Slot.First, Batch.Of(0, [new OpenSession(1)]));
+    }
+
+    /// <summary>Whether every result of a write counts as large.</summary>
+    public bool OutlinesAll { get; set; }
 
     /// <summary>Returns the test's own response to a request, or null for the store's.</summary>
     public Func<ClientRequest, Operation, ClientResponse?>? Instead { get; set; }
@@ -53,8 +69,7 @@ internal sealed class StoreRole
         switch (request.Kind)
         {
             case RequestKind.Write:
-                List<ClientResponse> replies = [Answer(request, store.Apply(operation))];
-                store.Sweep();
+                List<ClientResponse> replies = [Write(request)];
                 replies.AddRange(AnswerWaiting());
                 return replies;
             case RequestKind.Watch:
@@ -68,6 +83,14 @@ internal sealed class StoreRole
 
     /// <summary>As when another learner takes over.</summary>
     public void LoseViews() => views = new ViewTable(ViewLimits.Default, new Prng((ulong)SlicesRead + 2));
+
+    private ClientResponse Write(ClientRequest request)
+    {
+        sequence++;
+        var batch = Batch.Of(ClusterTime, [new Execute(Session, sequence, sequence, request.Operation)]);
+        var result = ReceivedResults.Of(machine, new Slot(sequence + 1), batch, Awaiter.ReadsOutlines, OutlinesAll ? 0 : null).Single();
+        return new ClientResponse(request.RequestId, ClientResponseKind.Done, result, string.Empty);
+    }
 
     private ClientResponse Serve(ClientRequest request, Caller? caller, ViewOperation operation)
     {

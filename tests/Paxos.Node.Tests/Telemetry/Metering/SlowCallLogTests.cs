@@ -130,11 +130,10 @@ public sealed class SlowCallLogTests : IDisposable
         await using var port = await StartAsync();
         await port.PutAsync("k", new string('v', 1_200_000));
         var budget = port.Services.GetRequiredService<ResponseBudget>();
-        var everything = new RangeOperation("k"u8.ToArray(), "l"u8.ToArray(), 0, 0, 0);
         var context = new HttpCallContext(new Microsoft.AspNetCore.Http.DefaultHttpContext(), DateTime.MaxValue);
         var bytes = port.Services.GetRequiredService<MemoryShares>().ResponseBytes;
-        using var held = await budget.ReserveBufferedAsync(everything, bytes, port.Services.GetRequiredService<StoreGateway>(), context);
-        using var call = port.Kv.DeleteRangeAsync(new() { Key = Bytes("k"), RangeEnd = Bytes("l"), PrevKv = true });
+        using var held = budget.TryReserveBuffered(context, bytes);
+        using var call = new Protos.Store.StoreClient(port.Channel).RangeAsync(new() { Key = Bytes("k") });
 
         await Wait.UntilAsync("the node refuses the call", () =>
         {
@@ -142,7 +141,7 @@ public sealed class SlowCallLogTests : IDisposable
             return Lines.Count > 0;
         });
 
-        Assert.Matches(@"/DeleteRange .* admission=\d{4,} queue=0 cluster=\d+ send=0 ", Lines[0]);
+        Assert.Matches(@"/Range .* admission=\d{4,} queue=0 cluster=\d+ send=0 ", Lines[0]);
     }
 
     [Fact]

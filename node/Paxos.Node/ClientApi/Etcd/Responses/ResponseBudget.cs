@@ -1,6 +1,5 @@
 using Grpc.Core;
 using Paxos.Node.ClientApi.Requests;
-using Paxos.Node.ClientApi.Users;
 using Paxos.Node.FlowControl;
 using Paxos.Node.FlowControl.Admission;
 using Paxos.Node.Network;
@@ -16,7 +15,7 @@ namespace Paxos.Node.ClientApi.Etcd.Responses;
 /// <remarks>
 /// A call reserves memory before it fetches a large response from a learner (a replica of the store), and waits if there is none, so slow
 /// callers cannot exhaust the heap. Half of the budget is for streamed responses, which hold only a few chunks at a time. The other half is
-/// for buffered responses, such as those of writes, which arrive in one piece.
+/// for buffered responses, such as pages of the node's own API, which arrive in one piece.
 /// </remarks>
 internal sealed class ResponseBudget(MemoryShares shares, TimeProvider timeProvider)
 {
@@ -30,6 +29,9 @@ internal sealed class ResponseBudget(MemoryShares shares, TimeProvider timeProvi
     /// The maximum size of keys and values in a response that needs no reservation; about the web server's cost of any call.
     /// </summary>
     public const int SmallResponseBytesMax = 32 << 10;
+
+    // A range with a limit up to this is probably small. Locks and elections have a limit of 1.
+    private const int SmallRangeKeysMax = 8;
 
     // Slices that a response prefetches while memory is plentiful. The maximum fits into the HTTP/2 window between nodes.
     private const int PrefetchSlicesMin = 6;
@@ -69,17 +71,52 @@ internal sealed class ResponseBudget(MemoryShares shares, TimeProvider timeProvi
     public static int SlicesAhead(TimeSpan roundTrip) =>
         (int)Math.Clamp(2 * roundTrip.TotalMilliseconds, PrefetchSlicesMin, PrefetchSlicesMax);
 
+    /// <summary>Whether the form of an operation allows many keys in its response.</summary>
+    public static bool MayBeLarge(Operation operation) => operation switch
+    {
+        DeleteRangeOperation delete => delete.ReturnsPrevious && !delete.RangeEnd.IsEmpty,
+        RangeOperation range => !range.RangeEnd.IsEmpty && !range.HasCountOnly && range.Limit is <= 0 or > SmallRangeKeysMax,
+        TransactionOperation transaction => transaction.Then.Any(MayBeLarge) || transaction.Else.Any(MayBeLarge),
+        _ => false,
+    };
+
+    /// <summary>A read that returns a small result directly, and opens a view for a large one.</summary>
+    public static BoundedReadOperation Bound(Operation read) => new(read, SmallResponseBytesMax, SliceBytes);
+
+    /// <summary>The size of a view's entries; null until the learner has computed it.</summary>
+    public static long? BytesOf(ViewResult? view) => view is { Sizes.Count: > 0 } ? view.Sizes.Sum(size => size.Bytes) : null;
+
+    /// <summary>Resizes the reservation of a buffered response to its real size, and marks it as waiting for the caller.</summary>
+    public static void Settle(ResponsePool.Grant grant, long bytes)
+    {
+        grant.Resize(bytes, BufferedCopies * bytes);
+        grant.SetWaiting(forCaller: true);
+    }
+
+    /// <summary>
+    /// Holds a write back while a response of any size would have to wait. Until then it can be refused, and nothing is stored.
+    /// </summary>
+    /// <exception cref="RpcException">No memory became available.</exception>
+    public async Task AwaitStreamingAsync(ServerCallContext context, TimeSpan timeout)
+    {
+        var http = HttpCallContext.RequestOf(context);
+        using var waiting = CallTrace.Of(http)?.Measure(CallWait.Admission);
+        var request = new ResponseReservation(CallerConnection.Of(http).Number, long.MaxValue, StreamingBytes);
+        using var memory = await streamed.TakeAsync(request, new Patience(timeout), context.CancellationToken)
+            ?? throw RequestBudget.Refusal(ShortageMessage);
+    }
+
     /// <summary>Waits for the memory of a streamed response.</summary>
     /// <param name="responseBytes">Null if it is not known.</param>
     /// <exception cref="RpcException">No memory became available.</exception>
     public async Task<StreamingReservation> ReserveStreamedAsync(
-        HttpContext http, long? responseBytes, TimeSpan roundTrip, TimeSpan timeout, CancellationToken cancellationToken)
+        HttpContext http, long? responseBytes, TimeSpan roundTrip, Patience patience, CancellationToken cancellationToken)
     {
         using var waiting = CallTrace.Of(http)?.Measure(CallWait.Admission);
         var size = responseBytes ?? long.MaxValue;
         var request =
             new ResponseReservation(CallerConnection.Of(http).Number, size, size <= SliceBytes ? SliceBytes + size : StreamingBytes);
-        var memory = await streamed.TakeAsync(request, timeout, cancellationToken) ?? throw RefuseRead(ShortageMessage);
+        var memory = await streamed.TakeAsync(request, patience, cancellationToken) ?? throw RefuseRead(ShortageMessage);
         var reservation = new StreamingReservation { Memory = memory };
         var prefetchSlices = streamed.UsedBytes < DeepPrefetchBytesMax ? SlicesAhead(roundTrip) : PrefetchSlicesMin;
         while (reservation.Ahead < prefetchSlices && reservation.Ahead * SliceBytes < size && reservation.Memory.TryExtend(SliceBytes))
@@ -90,43 +127,20 @@ internal sealed class ResponseBudget(MemoryShares shares, TimeProvider timeProvi
         return reservation;
     }
 
-    /// <summary>Reserves memory for a response that a learner returns in one piece, before the request is sent.</summary>
-    /// <param name="bytesMax">The size at which the learner truncates the response.</param>
-    /// <returns>Null if the response cannot have many keys.</returns>
+    /// <summary>Reserves memory for a response that a learner returns in one piece; null if it is not free now.</summary>
+    public ResponsePool.Grant? TryReserveBuffered(ServerCallContext context, long bytes) => buffered.TryTake(Buffered(context, bytes));
+
+    /// <summary>Waits for the memory of a response that a learner returns in one piece.</summary>
     /// <exception cref="RpcException">No memory became available.</exception>
-    public async ValueTask<ResponsePool.Grant?> ReserveBufferedAsync(
-        Operation operation, long bytesMax, StoreGateway store, ServerCallContext context)
+    public async Task<ResponsePool.Grant> ReserveBufferedAsync(ServerCallContext context, long bytes, TimeSpan timeout)
     {
-        if (!ResponseSizes.MayBeLarge(operation))
-        {
-            return null;
-        }
-
-        // An estimate costs a read, so it is skipped while the worst case fits.
-        var http = HttpCallContext.RequestOf(context);
-        var connection = CallerConnection.Of(http).Number;
-        if (buffered.TryTake(new(connection, bytesMax, BufferedCopies * bytesMax)) is { } grant)
-        {
-            return grant;
-        }
-
-        var estimate = await ResponseSizes.EstimateAsync(
-            operation, store, Credentials.Of(http), store.DeadlineOf(context), context.CancellationToken);
-        var size = Math.Clamp(estimate ?? bytesMax, SmallResponseBytesMax, bytesMax);
-        using var waiting = CallTrace.Of(http)?.Measure(CallWait.Admission);
-        return await buffered.TakeAsync(new(connection, size, BufferedCopies * size), store.DeadlineOf(context), context.CancellationToken)
+        using var waiting = CallTrace.Of(HttpCallContext.RequestOf(context))?.Measure(CallWait.Admission);
+        return await buffered.TakeAsync(Buffered(context, bytes), new Patience(timeout), context.CancellationToken)
             ?? throw RequestBudget.Refusal(ShortageMessage);
     }
 
-    /// <summary>Resizes a reservation to the actual result, and marks it as waiting for the caller.</summary>
-    /// <returns>Whether it fits into one connection's share.</returns>
-    public bool Settle(ResponsePool.Grant grant, OperationResult result)
-    {
-        var size = ResponseSizes.BytesOf(result);
-        grant.Resize(size, BufferedCopies * size);
-        grant.SetWaiting(forCaller: true);
-        return BufferedCopies * size <= buffered.ConnectionBytesMax;
-    }
+    private static ResponseReservation Buffered(ServerCallContext context, long bytes) =>
+        new(CallerConnection.Of(HttpCallContext.RequestOf(context)).Number, bytes, BufferedCopies * bytes);
 }
 
 /// <summary>The memory that one response has reserved.</summary>

@@ -1,6 +1,7 @@
 using Grpc.Core;
 using Paxos.Node.ClientApi.Requests;
 using Paxos.Node.ClientApi.Users;
+using Paxos.Node.FlowControl;
 using Paxos.Node.Telemetry;
 using Paxos.Node.Telemetry.Metering;
 using Paxos.Protocol.Messages;
@@ -26,21 +27,24 @@ internal sealed class ViewOpener(EtcdStore store, ResponseBudget budget, INodeSt
 
     /// <summary>Reserves memory, opens a view of the scans (range or event reads), and has the learner compute their size.</summary>
     /// <param name="opened">The view, if a learner has opened it already.</param>
+    /// <param name="patience">By default, that of a read.</param>
     /// <exception cref="RpcException">There is no memory, or the scans cannot be read.</exception>
     public async Task<StreamedResponse> OpenAsync(
         ServerCallContext context,
         Credentials credentials,
         IReadOnlyList<Scan> scans,
         ViewResult? opened,
-        CancellationToken cancellationToken)
+        CancellationToken cancellationToken,
+        Patience? patience = null)
     {
         var viewToDispose = opened is null ? null : new LearnerView(store, credentials, opened);
         StreamingReservation? reservation = null;
         try
         {
             var roundTrip = meters.RoundTripTo(status.Last.Client?.Learner ?? string.Empty);
+            patience ??= new Patience(store.DeadlineOf(context));
             reservation = await budget.ReserveStreamedAsync(
-                context.GetHttpContext(), ResponseSizes.BytesOf(opened), roundTrip, store.DeadlineOf(context), cancellationToken);
+                context.GetHttpContext(), ResponseBudget.BytesOf(opened), roundTrip, patience.Value, cancellationToken);
             var view = viewToDispose;
             viewToDispose = null;
             var source = await OpenAndMeasureAsync(credentials, scans, view, cancellationToken);
@@ -57,6 +61,20 @@ internal sealed class ViewOpener(EtcdStore store, ResponseBudget budget, INodeSt
             reservation?.Dispose();
             throw;
         }
+    }
+
+    /// <summary>Opens a view of the scans without reserving memory.</summary>
+    /// <exception cref="RpcException">The scans cannot be read.</exception>
+    public async Task<ViewResult> RequestViewAsync(Credentials credentials, IReadOnlyList<Scan> scans, CancellationToken cancellationToken)
+    {
+        // Scans read at fixed revisions, so a serializable read suffices unless the learner lags behind them.
+        var open = new OpenViewOperation(scans, ResponseBudget.SliceBytes);
+        var result = await RunAsync(RequestKind.SerializableRead);
+        var isBehind = result is FailedResult { Error: StoreError.FutureRevision };
+        return store.Cast<ViewResult>(isBehind ? await RunAsync(RequestKind.LinearizableRead) : result);
+
+        Task<OperationResult> RunAsync(RequestKind kind) =>
+            store.TryRunAsync(credentials, open, kind, RequestTimeouts.Maximum, cancellationToken);
     }
 
     private static async Task<bool> TryMeasureAsync(LearnerView view, CancellationToken cancellationToken)
@@ -85,17 +103,5 @@ internal sealed class ViewOpener(EtcdStore store, ResponseBudget budget, INodeSt
         }
 
         throw KeepsClosing();
-    }
-
-    // Scans read at fixed revisions, so a serializable read suffices. If the learner lags behind them, retry as a linearizable read.
-    private async Task<ViewResult> RequestViewAsync(Credentials credentials, IReadOnlyList<Scan> scans, CancellationToken cancellationToken)
-    {
-        var open = new OpenViewOperation(scans, ResponseBudget.SliceBytes);
-        var result = await RunAsync(RequestKind.SerializableRead);
-        var isBehind = result is FailedResult { Error: StoreError.FutureRevision };
-        return store.Cast<ViewResult>(isBehind ? await RunAsync(RequestKind.LinearizableRead) : result);
-
-        Task<OperationResult> RunAsync(RequestKind kind) =>
-            store.TryRunAsync(credentials, open, kind, RequestTimeouts.Maximum, cancellationToken);
     }
 }

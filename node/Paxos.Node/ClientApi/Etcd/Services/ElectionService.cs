@@ -1,8 +1,10 @@
 using Google.Protobuf;
 using Grpc.Core;
+using Paxos.Node.ClientApi.Etcd.Responses;
 using Paxos.Node.ClientApi.Etcd.Watching;
 using Paxos.Node.ClientApi.Users;
 using Paxos.Node.Protos.Etcd;
+using Paxos.Protocol.Messages;
 using Paxos.Protocol.Store;
 using Entry = Paxos.Protocol.Store.KeyValue;
 
@@ -12,8 +14,8 @@ namespace Paxos.Node.ClientApi.Etcd.Services;
 /// etcd's Election service. Candidates queue up as keys under the election's name; the owner of the oldest key is the leader, and that
 /// key's value is the proclaimed value.
 /// </summary>
-internal sealed class ElectionService(EtcdStore store, WatchRegistry watches, WatchGate gate, LeaderRequirement leaders)
-    : Election.ElectionBase
+internal sealed class ElectionService(
+    EtcdStore store, WatchRegistry watches, WatchGate gate, LeaderRequirement leaders, WholeRanges ranges) : Election.ElectionBase
 {
     public override Task<CampaignResponse> Campaign(CampaignRequest request, ServerCallContext context) =>
         leaders.RunAsync(context, gate.Guard(cancellation => EtcdErrors.MapToUnknownAsync(async () =>
@@ -54,8 +56,10 @@ internal sealed class ElectionService(EtcdStore store, WatchRegistry watches, Wa
     public override Task<LeaderResponse> Leader(LeaderRequest request, ServerCallContext context) =>
         EtcdErrors.MapToUnknownAsync(async () =>
         {
-            var (revision, leaderKey) = await QueueOf(context).FirstAsync(request.Name, context.CancellationToken);
-            return leaderKey is not null ? ToWire(leaderKey, revision) : throw EtcdErrors.Unknown("election: no leader");
+            using var first = await ReadFirstAsync(request.Name, context, context.CancellationToken);
+            return first.Result is { KeyValues: [var leader] }
+                ? await first.RespondAsync(ToWire(leader, first.Result.Revision), context)
+                : throw EtcdErrors.Unknown("election: no leader");
         });
 
     public override Task Observe(
@@ -65,7 +69,11 @@ internal sealed class ElectionService(EtcdStore store, WatchRegistry watches, Wa
             var queue = QueueOf(context);
             while (true)
             {
-                await ObserveLeaderAsync(queue, request.Name, responseStream, cancellation);
+                var first = await ReadFirstAsync(request.Name, context, cancellation);
+
+                // An observer may stay for days, so only the reading counts against the memory for responses.
+                first.Dispose();
+                await ObserveLeaderAsync(queue, request.Name, first.Result, responseStream, cancellation);
             }
         })));
 
@@ -73,12 +81,19 @@ internal sealed class ElectionService(EtcdStore store, WatchRegistry watches, Wa
 
     private WaiterQueue QueueOf(ServerCallContext context) => new(store, watches, Credentials.Of(context));
 
+    private Task<WholeRange> ReadFirstAsync(ByteString name, ServerCallContext context, CancellationToken cancellationToken) =>
+        ranges.ReadAsync(store, WaiterQueue.FirstOf(name), RequestKind.LinearizableRead, summary: null, context, cancellationToken);
+
     // Sends what one leader proclaims until its key is deleted. Without a leader it waits until a caller joins the queue.
     private async Task ObserveLeaderAsync(
-        WaiterQueue queue, ByteString name, IServerStreamWriter<LeaderResponse> responseStream, CancellationToken cancellationToken)
+        WaiterQueue queue,
+        ByteString name,
+        RangeResult first,
+        IServerStreamWriter<LeaderResponse> responseStream,
+        CancellationToken cancellationToken)
     {
-        var (revision, leaderKey) = await queue.FirstAsync(name, cancellationToken);
-        if (leaderKey is null)
+        var revision = first.Revision;
+        if (first.KeyValues is not [var leaderKey])
         {
             await queue.WatchAsync(WaiterQueue.RangeOf(name), revision + 1, cancellationToken)
                 .AnyAsync(key => !key.IsTombstone, cancellationToken);

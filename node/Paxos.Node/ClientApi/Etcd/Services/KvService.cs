@@ -27,12 +27,11 @@ internal sealed class KvService(EtcdStore store, KvResponder responder, NodeOpti
             : throw new RpcException(new Status(StatusCode.Unimplemented, $"RangeStream does not support {unsupported}"));
     }
 
-    public override async Task<PutResponse> Put(PutRequest request, ServerCallContext context)
+    public override Task<PutResponse> Put(PutRequest request, ServerCallContext context)
     {
         CheckSize(request);
-        var summary = new RequestSummary("put", request.Key.Memory);
-        var result = await store.RunAsync<WrittenResult>(EtcdOperations.ToOperation(request), RequestKind.Write, summary, context);
-        return EtcdResponses.ToResponse(result, store.HeaderAt(result.Revision));
+        return responder.RespondAsync<WrittenResult, PutResponse>(
+            EtcdOperations.ToOperation(request), RequestKind.Write, new("put", request.Key.Memory), context, EtcdResponses.ToResponse);
     }
 
     public override Task<DeleteRangeResponse> DeleteRange(DeleteRangeRequest request, ServerCallContext context)

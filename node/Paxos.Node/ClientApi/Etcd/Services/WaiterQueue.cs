@@ -34,6 +34,13 @@ internal sealed class WaiterQueue(EtcdStore store, WatchRegistry watches, Creden
     /// <summary>All keys of the queue <paramref name="name"/>.</summary>
     public static KeyRange RangeOf(ByteString name) => KeyRange.OfPrefix((byte[])[.. name.Span, (byte)'/']);
 
+    /// <summary>The read of the first key of a queue.</summary>
+    public static RangeOperation FirstOf(ByteString name)
+    {
+        var range = RangeOf(name);
+        return new RangeOperation(range.From, range.RangeEnd, Limit: 1, Revision: 0, MinModRevision: 0) { SortBy = KeyField.CreateRevision };
+    }
+
     /// <summary>Returns <paramref name="lease"/>, or grants a new lease if it is 0.</summary>
     public async Task<long> GetOrGrantLeaseAsync(long lease, CancellationToken cancellationToken) => lease != 0
         ? lease
@@ -42,7 +49,7 @@ internal sealed class WaiterQueue(EtcdStore store, WatchRegistry watches, Creden
 
     /// <summary>Joins a queue, and waits until the caller is first.</summary>
     /// <param name="value">The value of the caller's key; null to keep the value of an earlier call with the same lease.</param>
-    /// <returns>The revision of joining, and the caller's key now; null when its lease has expired meanwhile.</returns>
+    /// <returns>The revision of joining, and the caller's key now, without its value; null when its lease has expired meanwhile.</returns>
     public async Task<(long Revision, Entry? Own)> JoinAndWaitAsync(
         ByteString name, long lease, ByteString? value, CancellationToken cancellationToken)
     {
@@ -51,20 +58,17 @@ internal sealed class WaiterQueue(EtcdStore store, WatchRegistry watches, Creden
         var joinRevision = existing?.CreateRevision ?? revision;
         try
         {
-            if (existing is not null && value is not null && !existing.Value.Span.SequenceEqual(value.Span))
+            if (existing is not null && value is not null)
             {
-                var update = new PutOperation(key.Memory, value.Memory) { Lease = lease };
+                var differs = new Comparison(key.Memory, default, KeyField.Value, Relation.NotEqual, 0, value.Memory);
+                var update = new TransactionOperation([differs], [new PutOperation(key.Memory, value.Memory) { Lease = lease }], []);
                 await RunIfPresentAsync(key, joinRevision, update, cancellationToken);
             }
 
             await WaitUntilFirstAsync(name, joinRevision, cancellationToken);
 
             // No older key remains, but the caller's own key may have been deleted meanwhile, so read it again.
-            var current = await store.RunAsync<RangeResult>(
-                credentials,
-                new RangeOperation(key.Memory, default, Limit: 0, Revision: 0, MinModRevision: 0),
-                RequestKind.LinearizableRead,
-                cancellationToken);
+            var current = await ReadAsync(WithoutValue(key, revision: 0), cancellationToken);
             return (revision, current.KeyValues.FirstOrDefault(own => own.CreateRevision == joinRevision));
         }
         catch (Exception failure) when (existing is null && failure is OperationCanceledException or RpcException)
@@ -84,10 +88,6 @@ internal sealed class WaiterQueue(EtcdStore store, WatchRegistry watches, Creden
             new TransactionOperation([HasCreateRevision(key, joinRevision)], [operation], []),
             RequestKind.Write,
             cancellationToken);
-
-    /// <summary>The store's revision, and the first key of a queue; null when the queue is empty.</summary>
-    public Task<(long Revision, Entry? First)> FirstAsync(ByteString name, CancellationToken cancellationToken) =>
-        FindAsync(name, newestFirst: false, maxCreateRevision: 0, cancellationToken);
 
     /// <summary>
     /// Watches a range and yields each changed key. The sequence ends on compaction, on denied permission, or at a revision too large to
@@ -120,6 +120,13 @@ internal sealed class WaiterQueue(EtcdStore store, WatchRegistry watches, Creden
     private static Comparison HasCreateRevision(ByteString key, long revision) =>
         new(key.Memory, default, KeyField.CreateRevision, Relation.Equal, revision, default);
 
+    // Candidates' values may be large, and waiting needs none.
+    private static RangeOperation WithoutValue(ByteString key, long revision) =>
+        new(key.Memory, default, Limit: 0, revision, MinModRevision: 0) { HasKeysOnly = true };
+
+    private Task<RangeResult> ReadAsync(RangeOperation range, CancellationToken cancellationToken) =>
+        store.RunAsync<RangeResult>(credentials, range, RequestKind.LinearizableRead, cancellationToken);
+
     /// <returns>The store's revision, and the key if it existed before.</returns>
     private async Task<(long Revision, Entry? Existing)> JoinAsync(
         ByteString key, ByteString value, long lease, CancellationToken cancellationToken)
@@ -127,23 +134,25 @@ internal sealed class WaiterQueue(EtcdStore store, WatchRegistry watches, Creden
         var join = new TransactionOperation(
             [HasCreateRevision(key, 0)],
             [new PutOperation(key.Memory, value.Memory) { Lease = lease }],
-            [new RangeOperation(key.Memory, default, Limit: 0, Revision: 0, MinModRevision: 0)]);
-        var result = await store.RunAsync<TransactionResult>(credentials, join, RequestKind.Write, cancellationToken);
-        return (result.Revision, result.Succeeded ? null : ((RangeResult)result.Results[0]).KeyValues[0]);
+            [WithoutValue(key, revision: 0)]);
+        var result = await store.RunAsync<OperationResult>(credentials, join, RequestKind.Write, cancellationToken);
+        var revision = ResultRevision.Of(result);
+        var existing = result switch
+        {
+            TransactionResult { Succeeded: true } => null,
+            TransactionResult { Results: [RangeResult found] } => found,
+            _ => await ReadAsync(WithoutValue(key, revision), cancellationToken),
+        };
+        return (revision, existing?.KeyValues[0]);
     }
 
     private async Task WaitUntilFirstAsync(ByteString name, long joinRevision, CancellationToken cancellationToken)
     {
-        while (true)
+        // Each caller watches only the key just before its own, so that a deleted key wakes one caller and not all.
+        var before = FirstOf(name) with { MaxCreateRevision = joinRevision - 1, IsDescending = true, HasKeysOnly = true };
+        while (await ReadAsync(before, cancellationToken) is { KeyValues: [var predecessor] } found)
         {
-            // Each caller watches only the key just before its own, so that a deleted key wakes one caller and not all.
-            var (revision, predecessor) = await FindAsync(name, newestFirst: true, joinRevision - 1, cancellationToken);
-            if (predecessor is null)
-            {
-                return;
-            }
-
-            await WatchAsync(new KeyRange(predecessor.Key, default), revision + 1, cancellationToken)
+            await WatchAsync(new KeyRange(predecessor.Key, default), found.Revision + 1, cancellationToken)
                 .AnyAsync(key => key.IsTombstone, cancellationToken);
         }
     }
@@ -158,19 +167,5 @@ internal sealed class WaiterQueue(EtcdStore store, WatchRegistry watches, Creden
         {
             // The store does not respond; the key will be deleted with its lease.
         }
-    }
-
-    private async Task<(long Revision, Entry? Found)> FindAsync(
-        ByteString name, bool newestFirst, long maxCreateRevision, CancellationToken cancellationToken)
-    {
-        var range = RangeOf(name);
-        var operation = new RangeOperation(range.From, range.RangeEnd, Limit: 1, Revision: 0, MinModRevision: 0)
-        {
-            MaxCreateRevision = maxCreateRevision,
-            SortBy = KeyField.CreateRevision,
-            IsDescending = newestFirst,
-        };
-        var result = await store.RunAsync<RangeResult>(credentials, operation, RequestKind.LinearizableRead, cancellationToken);
-        return (result.Revision, result.KeyValues.Count > 0 ? result.KeyValues[0] : null);
     }
 }

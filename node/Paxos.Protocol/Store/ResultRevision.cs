@@ -1,6 +1,4 @@
-using Paxos.Protocol.Store;
-
-namespace Paxos.Node.ClientApi.Requests;
+namespace Paxos.Protocol.Store;
 
 internal static class ResultRevision
 {
@@ -22,6 +20,7 @@ internal static class ResultRevision
         AccessResult auth => auth.Revision,
         StatisticsResult statistics => statistics.Revision,
         ViewResult view => view.Revision,
+        OutlineResult written => Of(written.Outline),
         _ => 0,
     };
 }
