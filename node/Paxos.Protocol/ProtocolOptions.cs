@@ -255,6 +255,9 @@ public sealed record ProtocolOptions
     /// </summary>
     public long SnapshotBytes { get; init; } = 64 << 20;
 
+    /// <summary>The work of costly writes after which a small store gets a snapshot, so that a start replays only some seconds of them.</summary>
+    internal long ReplayVisitsMax { get; init; } = 16_000_000;
+
     /// <summary>
     /// The size of a snapshot's chunks. 1 MiB, as <see cref="ChunkBytesMax"/>. It must be equal on all learners, so it is not a setting.
     /// </summary>

@@ -40,6 +40,9 @@ internal sealed class AppliedState(ProtocolOptions options)
     /// <summary>The batch of the next slot, while its application is paused. The store can be read meanwhile.</summary>
     public Batch? BatchInProgress => paused?.Batch;
 
+    /// <summary>The work that the last batch has taken on this learner.</summary>
+    public long BatchVisits { get; private set; }
+
     public bool IsApplying => paused is not null;
 
     /// <summary>The last slot whose commands readers see. They need not wait until it has freed compacted versions.</summary>
@@ -65,6 +68,8 @@ internal sealed class AppliedState(ProtocolOptions options)
         Invariant.Check(slot == AppliedTo.Next, $"L3: slot {slot} would be applied after {AppliedTo}");
 
         var replica = Replica;
+        var meter = Machine.Store.Budget.Meter;
+        BatchVisits = (IsApplying ? BatchVisits : 0) - meter.Visits;
         var work = paused?.Work ?? Begin(slot, batch, receiver);
         if (IsApplying)
         {
@@ -73,6 +78,7 @@ internal sealed class AppliedState(ProtocolOptions options)
             Machine.Store.Budget.Resume();
         }
 
+        BatchVisits += meter.Visits;
         paused = work.IsCompleted ? null : new PausedBatch(batch, work, replica);
         return work.IsCompleted && work.GetResult();
     }

@@ -20,6 +20,7 @@ namespace Paxos.Protocol.Learning;
 internal sealed class SnapshotWriter(BaseNode node, AppliedState state, DivergenceCheck divergence, ValueStorage values)
 {
     private readonly SnapshotSchedule schedule = new(node.Options.SnapshotSlots, node.Options.SnapshotBytes);
+    private readonly ReplayCost replay = new(node.Options.ReplayVisitsMax);
     private SnapshotAttempt attempt = new(node, 0, Slot.None);
 
     // The file that is being made durable. The download of another snapshot may start meanwhile.
@@ -78,7 +79,7 @@ internal sealed class SnapshotWriter(BaseNode node, AppliedState state, Divergen
     // E5 in protocol.md).
     private Slot EpochStartedIn => state.Machine.Reconfiguration.StartedIn;
 
-    /// <summary>Counts the slot that was just applied, and starts a snapshot if one is due. All learners choose the same slots.</summary>
+    /// <summary>Counts the slot that was just applied, and starts a snapshot if one is due.</summary>
     public void CountSlot(Batch batch, bool isRecovering)
     {
         var store = state.Machine.Store;
@@ -88,9 +89,12 @@ internal sealed class SnapshotWriter(BaseNode node, AppliedState state, Divergen
             AbandonLocal();
         }
 
-        if (schedule.AddSlot(batch.Bytes.Length, store.Bytes, SnapshotSchedule.WeightOf(store)) || state.AppliedTo == EpochStartedIn
-            || state.AppliedTo == state.RestoredIn)
+        var weight = SnapshotSchedule.WeightOf(store);
+        var isScheduled = schedule.AddSlot(batch.Bytes.Length, store.Bytes, weight);
+        var isReplayLong = replay.AddSlot(batch.Bytes.Length, state.BatchVisits, weight);
+        if (isScheduled || isReplayLong || state.AppliedTo == EpochStartedIn || state.AppliedTo == state.RestoredIn)
         {
+            replay.Clear();
             isPostponed = isRecovering || IsBusy;
             if (!isPostponed)
             {

@@ -58,7 +58,9 @@ public sealed class StoreServiceTests
         await using var port = await ClientPort.StartAsync(request =>
         {
             read.TrySetResult();
-            return Done(request, new RangeResult(9, [found], false, 1));
+            return Done(request, OperationCodec.Decode(request.Operation) is RangeOperation
+                ? new RangeResult(9, [found], false, 1)
+                : new ViewResult(View: 1, Revision: 9, [new ScanSize(found.Value.Length, More: false, Count: 1)]));
         });
         var all = new RangeRequest { Key = Bytes("k"), RangeEnd = Bytes("l") };
         using var channel = GrpcChannel.ForAddress(port.Address);

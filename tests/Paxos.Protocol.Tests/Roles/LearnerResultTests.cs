@@ -47,9 +47,8 @@ public sealed class LearnerResultTests
 
         RunToEnd(commands);
 
-        // The session records 4 MiB, and a put that keeps its value copies that.
-        var copied = kind == "previous value" ? (long)Callers * ValueBytes : 0;
-        Assert.InRange(GC.GetAllocatedBytesForCurrentThread() - before - copied, -copied, Callers * ValueBytes / 10);
+        // The session records 4 MiB.
+        Assert.InRange(GC.GetAllocatedBytesForCurrentThread() - before, 0, Callers * ValueBytes / 10);
     }
 
     [Theory]

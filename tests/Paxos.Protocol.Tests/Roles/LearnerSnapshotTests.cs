@@ -1,7 +1,9 @@
 using Paxos.Protocol.Log;
 using Paxos.Protocol.Messages;
 using Paxos.Protocol.Snapshots;
+using Paxos.Protocol.Store;
 using Paxos.Testing.Roles;
+using Paxos.Testing.Store;
 using static Paxos.Testing.Roles.RoleFixture;
 
 namespace Paxos.Protocol.Tests.Roles;
@@ -23,6 +25,24 @@ public sealed class LearnerSnapshotTests : LearnerSnapshotFixture
         learner.ReceiveFromHost(new SnapshotWritten(attempt));
         Assert.Equal(At(10), ReportedSlot(learner));
         Assert.Equal(learner.Hash, manifest.ChainHash);
+    }
+
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public void Short_writes_that_visit_many_keys_cause_a_snapshot_so_that_no_start_replays_them_for_long(bool areCostly)
+    {
+        var context = Context("learner1", Role.Learner);
+        var learner = new LearnerHarness(context with { Options = new() { ReplayVisitsMax = 100_000 } });
+        learner.Do(0, [.. Enumerable.Range(0, 1_000).Select(number => StoreTexts.Put($"q{number}", ""))]);
+        var oldest = StoreTexts.Range("q", areCostly ? "r" : "q1", limit: 1) with { SortBy = KeyField.CreateRevision };
+
+        for (var write = 0; write < 200; write++)
+        {
+            learner.Do(0, StoreTexts.Transaction([], [StoreTexts.Put("worker", ""), oldest]));
+        }
+
+        Assert.Equal(areCostly ? "Writing" : "Idle", learner.Node.SnapshotState);
     }
 
     [Fact]

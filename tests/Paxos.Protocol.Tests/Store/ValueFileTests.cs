@@ -63,6 +63,18 @@ public sealed class ValueFileTests
     }
 
     [Fact]
+    public void A_put_that_keeps_its_value_neither_reads_nor_writes_it()
+    {
+        var written = log.AppendedBytes;
+
+        Apply(new PutOperation(Key(0), default) { KeepsValue = true });
+
+        Assert.Equal((0, written), (cold.Values.BlockingReads, log.AppendedBytes));
+        Apply(new CompactOperation(cached.Revision));
+        Apply(Get(0));
+    }
+
+    [Fact]
     public void An_update_of_Kubernetes_that_succeeds_reads_no_value()
     {
         var revision = cold.Current().ListNewest().First().ReadWithoutValue().ModRevision;

@@ -169,6 +169,7 @@ internal sealed record ClusterPlan(Feature Features, Topology Topology, FaultRat
             LearnWindowBytesMax = random.Chance(0.3) ? random.Next(2_000, 20_000) : options.LearnWindowBytesMax,
             Views = new(ViewBytes: random.Next(0, 20_000), StoreBytes: 0),
             InquiryBytesMin = random.Chance(0.3) ? 0 : options.InquiryBytesMin,
+            ReplayVisitsMax = random.Chance(0.3) ? 0 : options.ReplayVisitsMax,
         };
     }
 }

@@ -194,11 +194,9 @@ internal sealed class KeyOperations(KeySpace keys, LeaseTable leases, WorkBudget
         puts++;
         var history = keys.Keys.Find(put.Key.Span);
         var previous = put.KeepsValue || put.KeepsLease || put.ReturnsPrevious ? history?.Newest ?? default : default;
-        keys.Put(
-            put.Key,
-            history,
-            put.KeepsValue ? previous.Value.Read() : put.Value,
-            put.KeepsLease ? previous.Lease : put.Lease);
+
+        // Both versions share a kept value, in its file or in memory. Copies would let a few short puts fill the memory.
+        keys.Put(put.Key, history, put.KeepsValue ? previous.Value : put.Value, put.KeepsLease ? previous.Lease : put.Lease);
         var written = new WrittenResult(keys.Revision, put.Key);
         return put.ReturnsPrevious && !previous.IsTombstone && TryReserveResultBytes(history!.Value)
             ? written with { Previous = StoreView.ToKeyValue(put.Key, previous) }

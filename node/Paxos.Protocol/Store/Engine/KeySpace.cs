@@ -1,4 +1,5 @@
 using Paxos.Protocol.Store.Tree;
+using Paxos.Protocol.Store.Values;
 using Paxos.Protocol.Store.Versions;
 using Paxos.Protocol.Store.Work;
 
@@ -181,7 +182,7 @@ internal sealed class KeySpace(LeaseTable leases, VersionArena arena)
     /// <param name="history">Its history in <see cref="Keys"/>; null if it has none.</param>
     /// <param name="value">The value; see <see cref="VersionArena.Add"/>.</param>
     /// <param name="lease">The lease that the key is attached to; 0 for none.</param>
-    public void Put(ReadOnlyMemory<byte> key, KeyHistory? history, ReadOnlyMemory<byte> value, long lease)
+    public void Put(ReadOnlyMemory<byte> key, KeyHistory? history, StoredValue value, long lease)
     {
         var subRevision = BeginChange();
         var old = history?.Newest ?? default;

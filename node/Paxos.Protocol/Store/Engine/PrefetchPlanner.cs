@@ -58,7 +58,7 @@ internal sealed class PrefetchPlanner(KeySpace keys, List<ColdValue> uncached, W
         var reader = new RangeReader(keys.Keys, keys.Changes, keys.Revision, budget);
         switch (operation)
         {
-            case PutOperation put when put.KeepsValue || put.ReturnsPrevious:
+            case PutOperation { ReturnsPrevious: true } put:
                 keys.Keys.Find(put.Key.Span)?.Newest.Value.Read();
                 break;
             case DeleteRangeOperation { ReturnsPrevious: true } delete:

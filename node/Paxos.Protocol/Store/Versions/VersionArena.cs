@@ -86,9 +86,10 @@ internal sealed class VersionArena
         }
 
         // If values go to value files (Placing is their log), queue the overwritten value for early eviction from the cache.
-        if (Values.Placing is not null && previous is { } older && FindCached(older) is { Address: not 0 } place)
+        var cached = previous is { } older && (Values.Placing is not null || version.Value.IsLarge) ? FindCached(older) : null;
+        if (Values.Placing is not null && cached is { Address: not 0, Place: var place })
         {
-            replaced.Enqueue((older, place));
+            replaced.Enqueue((previous!.Value, place));
             replacedBytes += place.Length;
         }
 
@@ -98,7 +99,7 @@ internal sealed class VersionArena
         }
 
         var page = pages[openPageNumber]!;
-        page.Add(key, version, scratch);
+        page.Add(key, version, scratch, cached?.Array);
         if (version.Value.IsLarge)
         {
             Values.Add(page.Slots!, ref page.Slots![page.Slots.Count - 1]);
@@ -234,7 +235,7 @@ internal sealed class VersionArena
 
     private bool TryEvict(VersionId id, ValuePlace place)
     {
-        var isCached = FindCached(id) == place;
+        var isCached = FindCached(id)?.Place == place;
         if (isCached)
         {
             Values.Evict(pages[id.Page]!.Slots!, ref Pages.SlotOf(id));
@@ -243,10 +244,10 @@ internal sealed class VersionArena
         return isCached;
     }
 
-    private ValuePlace? FindCached(VersionId id) =>
+    private ValueSlot? FindCached(VersionId id) =>
         pages[id.Page]?.Slots is { } slots && slots.Find(id.Index) is var position && position < slots.Count
         && slots[position] is { Array: not null } slot && slot.Index == id.Index
-            ? slot.Place
+            ? slot
             : null;
 
     private bool Evict(ValueSlots slots, long writtenTo)

@@ -106,12 +106,14 @@ internal sealed class VersionPage
 
     /// <summary>Adds a version at the index <see cref="Count"/>.</summary>
     /// <param name="scratch">Is overwritten.</param>
-    public void Add(ReadOnlyMemory<byte> key, in KeyVersion version, ByteWriter scratch)
+    /// <param name="previousArray">The array in which the key's previous value is cached. The same value is not copied out of it.</param>
+    public void Add(ReadOnlyMemory<byte> key, in KeyVersion version, ByteWriter scratch, byte[]? previousArray)
     {
         var source = FindSource(key, version.Value);
         if (version.Value.IsLarge)
         {
-            AddSlot(CreateSlot(version.Value, source));
+            var isKept = previousArray is not null && version.Value.Cold is null && ToSegment(version.Value.Read()).Array == previousArray;
+            AddSlot(CreateSlot(version.Value, isKept ? previousArray : source));
             source = null;
         }
         else if (source is not null && source != sources[lastSourceIndex])
