@@ -23,7 +23,7 @@ namespace Paxos.Node.ClientApi.Etcd.Responses;
 internal sealed class KvResponder(EtcdStore store, ViewOpener views, ResponseBudget budget, SlowCallers slowCallers)
 {
     // Longer than a caller that does not read keeps its memory, and shorter than a learner keeps an unused view.
-    private static readonly TimeSpan WrittenPatienceMax = SendDeadline.StallTimeout + TimeSpan.FromSeconds(10);
+    private static readonly TimeSpan WritePatienceMax = SendDeadline.StallTimeout + TimeSpan.FromSeconds(10);
 
     /// <summary>Serves a call.</summary>
     /// <param name="toResponse">Makes the response of a result.</param>
@@ -51,7 +51,12 @@ internal sealed class KvResponder(EtcdStore store, ViewOpener views, ResponseBud
         }
 
         var truncated = new CutAnswer(operation, outline, header.Revision);
-        await WriteAsync(truncated, result as ViewResult, context, complete => toResponse((TResult)complete, header));
+
+        // Clients repeat no write, so its response waits for memory as long as the caller does. One that has changed keys cannot be refused.
+        Patience? patience = kind == RequestKind.Write
+            ? new Patience(store.TimeLeftOf(context, WritePatienceMax), OutlastsStalls: truncated.HasWritten)
+            : null;
+        await WriteAsync(truncated, result as ViewResult, patience, context, complete => toResponse((TResult)complete, header));
         return ResponseWriter.EndCall<TResponse>(context);
     }
 
@@ -92,12 +97,8 @@ internal sealed class KvResponder(EtcdStore store, ViewOpener views, ResponseBud
     private Task<OperationResult> RunAsync(Operation operation, RequestKind kind, RequestSummary summary, ServerCallContext context) =>
         store.RunAsync<OperationResult>(kind == RequestKind.Write ? operation : ResponseBudget.Bound(operation), kind, summary, context);
 
-    // A write that is done cannot be refused any more, so its response waits for memory as long as the caller does.
-    private Patience? FindPatience(CutAnswer truncated, ServerCallContext context) =>
-        truncated.HasWritten ? new Patience(store.TimeLeftOf(context, WrittenPatienceMax), OutlastsStalls: true) : null;
-
     private async Task WriteAsync(
-        CutAnswer truncated, ViewResult? opened, ServerCallContext context, Func<OperationResult, IMessage> toResponse)
+        CutAnswer truncated, ViewResult? opened, Patience? patience, ServerCallContext context, Func<OperationResult, IMessage> toResponse)
     {
         var credentials = Credentials.Of(context);
         var cancellation = context.CancellationToken;
@@ -105,8 +106,7 @@ internal sealed class KvResponder(EtcdStore store, ViewOpener views, ResponseBud
         {
             // The view comes first, because the size of a response decides when it gets memory.
             opened ??= await views.RequestViewAsync(credentials, truncated.Scans, cancellation);
-            using var stream =
-                await views.OpenAsync(context, credentials, truncated.Scans, opened, cancellation, FindPatience(truncated, context));
+            using var stream = await views.OpenAsync(context, credentials, truncated.Scans, opened, cancellation, patience);
             store.Recorder.CountStreamedBytes(context, truncated.Scans[0].Source, stream.Sizes.Sum(size => size.Bytes));
             var response = toResponse(truncated.Complete(stream.Sizes, ResponseLayout.Marker));
             long[] lengths = [.. stream.Sizes.Select(size => size.Bytes).Where(bytes => bytes > 0)];
