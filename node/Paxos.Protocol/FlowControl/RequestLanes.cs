@@ -24,8 +24,8 @@ public interface ILaneRequest
     /// <summary>How long it was queued; null while it is.</summary>
     public TimeSpan? Queued { get; set; }
 
-    /// <summary>Null unless it is such a write.</summary>
-    internal RangeWrite? RangeWrite => null;
+    /// <summary>The work of a write that was found heavy; 0 for any other request.</summary>
+    public long Visits => 0;
 }
 
 /// <summary>
@@ -41,22 +41,18 @@ public sealed class Lane(FastestAnswer fastest)
 
     internal InFlightWindow Window { get; } = new(fastest);
 
-    /// <summary>Null unless this is the lane of range writes.</summary>
-    internal RangeWriteCosts? Costs { get; init; }
+    /// <summary>Whether this is the lane of heavy writes.</summary>
+    internal bool IsHeavy { get; init; }
 
     /// <summary>Whether it sends nothing, so that learners can catch up. See <see cref="RequestLanes.PauseAfter"/>.</summary>
     internal bool IsPaused { get; set; }
 
     // The few requests that a window always admits would be too many if they were costly.
-    internal bool HasCapacity => Costs is null ? Window.HasCapacity : Window.IsBelowLimit && !IsPaused;
+    internal bool HasCapacity => IsHeavy ? Window.IsBelowLimit && !IsPaused : Window.HasCapacity;
 
-    internal static long SizeOf(ILaneRequest request, long? visits) => request.Bytes + (RangeWriteCosts.BytesPerVisit * (visits ?? 0));
+    internal static long SizeOf(ILaneRequest request, long visits) => request.Bytes + (WorkLimits.BytesPerVisit * visits);
 
-    internal void Send(ILaneRequest request)
-    {
-        Costs?.OnSent(request.RangeWrite!);
-        Window.Add(SizeOf(request, request.RangeWrite?.ExpectedVisits));
-    }
+    internal void Send(ILaneRequest request) => Window.Add(SizeOf(request, request.Visits));
 }
 
 /// <summary>The admission decision for a new request.</summary>
@@ -76,7 +72,7 @@ public enum Arrival
 /// Queues API requests fairly before they reach the client role, the part of the node that sends them to the cluster in order. <c>Add</c>
 /// lets a request pass or queues it; after each <c>Finish</c>, <c>TakeDue</c> yields those that may follow. Each kind of request and each
 /// priority class has its own queue ("lane"), because reads continue while writes wait for a disk, and serializable reads continue without
-/// a quorum. Writes with ranges (<see cref="RangeWrite"/>) share one more lane, which also counts their work (rule S7 in protocol.md).
+/// a quorum. Heavy writes (see <see cref="WorkLimits"/>) share one more lane, which also counts their work (rule S7 in protocol.md).
 /// </summary>
 public sealed class RequestLanes
 {
@@ -86,7 +82,7 @@ public sealed class RequestLanes
     private const int LightBytesMax = 4 << 10;
     private const int ClassCount = (int)RequestClass.Liveness + 1;
 
-    // One lane per class for each of the kinds 1 to 3: write, linearizable read and serializable read. The last is for ranges.
+    // One lane per class for each of the kinds 1 to 3: write, linearizable read and serializable read. The last is for heavy writes.
     private readonly Lane[] lanes = CreateLanes();
 
     /// <summary>Every request that waits.</summary>
@@ -98,18 +94,17 @@ public sealed class RequestLanes
     /// <summary>
     /// Records that a sent request has finished, successfully if <paramref name="isDone"/>. Call <see cref="TakeDue"/> next.
     /// </summary>
-    public static void Finish(ILaneRequest request, bool isDone, TimeSpan now)
+    /// <param name="visits">The work of a heavy write when it was submitted, which may be less than it was queued with.</param>
+    public static void Finish(ILaneRequest request, bool isDone, TimeSpan now, long visits = 0)
     {
         var lane = request.Lane!;
-        lane.Window.Remove(Lane.SizeOf(request, request.RangeWrite?.ExpectedVisits));
+        lane.Window.Remove(Lane.SizeOf(request, request.Visits));
         if (isDone)
         {
             lane.AnsweredAt = now;
-            lane.Costs?.OnDone(request.RangeWrite!);
 
             // Costly writes earn no larger window, because the latency of their own work would pass for distance.
-            var visits = request.RangeWrite?.Visits ?? 0;
-            var isHeldBack = lane.Waiting.Count > 0 && visits < RangeWriteCosts.CostlyVisits;
+            var isHeldBack = lane.Waiting.Count > 0 && visits < WorkLimits.CostlyVisits;
             lane.Window.OnAnswer(Lane.SizeOf(request, visits), request.Since, now, isHeldBack);
         }
     }
@@ -135,7 +130,7 @@ public sealed class RequestLanes
     public Arrival Add(ILaneRequest added, RequestKind kind, RequestClass given, bool isAlone, bool isNodeFull)
     {
         var effectiveClass = given == RequestClass.Bulk && isAlone && added.Bytes <= LightBytesMax ? RequestClass.Light : given;
-        var lane = added.RangeWrite is null ? lanes[(((int)kind - 1) * ClassCount) + (int)effectiveClass] : lanes[^1];
+        var lane = added.Visits == 0 ? lanes[(((int)kind - 1) * ClassCount) + (int)effectiveClass] : lanes[^1];
         if (isNodeFull && (effectiveClass == RequestClass.Bulk || lane.Waiting.Count >= ReservedPlaces))
         {
             return Arrival.Refused;
@@ -149,7 +144,7 @@ public sealed class RequestLanes
         }
 
         added.Queued = null;
-        added.Place = lane.Waiting.Enqueue(added.Flow, added, Lane.SizeOf(added, lane.Costs?.Estimate(added.RangeWrite!)));
+        added.Place = lane.Waiting.Enqueue(added.Flow, added, Lane.SizeOf(added, added.Visits));
         return Arrival.Waits;
     }
 
@@ -159,21 +154,21 @@ public sealed class RequestLanes
     /// </summary>
     /// <param name="costlyNodes">How many client nodes are known to have costly callers.</param>
     /// <returns>The time after which the caller must end the pause; null if none has begun.</returns>
-    internal static TimeSpan? PauseAfter(ILaneRequest request, int costlyNodes, TimeSpan now)
+    internal static TimeSpan? PauseAfter(ILaneRequest request, long visits, int costlyNodes, TimeSpan now)
     {
-        if (request is not { RangeWrite.Visits: >= RangeWriteCosts.CostlyVisits, Lane: { IsPaused: false, Waiting.Count: > 0 } lane })
+        if (visits < WorkLimits.CostlyVisits || request.Lane is not { IsHeavy: true, IsPaused: false, Waiting.Count: > 0 } lane)
         {
             return null;
         }
 
         lane.IsPaused = true;
-        return RangeWriteCosts.FindPause(now - request.Since, costlyNodes);
+        return WorkLimits.FindPause(now - request.Since, costlyNodes);
     }
 
     private static Lane[] CreateLanes()
     {
         FastestAnswer[] kinds = [new(), new(), new()];
         var byClass = kinds.SelectMany(fastest => Enumerable.Repeat(fastest, ClassCount), (_, fastest) => new Lane(fastest));
-        return [.. byClass, new(kinds[0]) { Costs = new() }];
+        return [.. byClass, new(kinds[0]) { IsHeavy = true }];
     }
 }

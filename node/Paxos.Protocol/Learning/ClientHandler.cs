@@ -32,6 +32,7 @@ internal sealed class ClientHandler
         Responder = new QueryResponder(node, state, values, readGate);
         reads = new ReadQueue(node, state, new RightsHorizon(state, window), Responder);
         Watches = new WaitingWatches(node, state, readGate, Responder);
+        node.Context.LocalRoles.AddStore(() => state.Machine.Store.Sizes);
     }
 
     public Subscriptions Subscriptions { get; }

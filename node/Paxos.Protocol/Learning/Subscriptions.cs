@@ -62,7 +62,7 @@ internal sealed class Subscriptions(BaseNode node, AppliedState state)
                 node.SendAtOnce(client, new SessionOpened(opened.Nonce, opened.Session));
                 break;
             case CommandAppliedResult applied when clientsBySession.TryGetValue(applied.Response.Key.Session, out var client):
-                var isReported = applied.Visits >= RangeWriteCosts.ReportedVisitsMin && ReadsVisits(client);
+                var isReported = applied.Visits >= WorkLimits.LightVisits && ReadsVisits(client);
                 QueueResponse(client, isReported ? applied.Response with { Visits = applied.Visits } : applied.Response);
                 break;
         }
@@ -144,8 +144,9 @@ internal sealed class Subscriptions(BaseNode node, AppliedState state)
     private void AcknowledgeSubscription(NodeId client, SubscribeRequest request, string leader) => node.SendAtOnce(
         client, new SubscribeResponse(request.Generation, state.AppliedTo, leader) { Reconfiguration = state.Machine.Reconfiguration });
 
+    // A client node of version 0.8 does not weigh writes. Without these reports it would take them all for cheap.
     private bool ReadsVisits(NodeId client) =>
-        ClusterVersion.OfProgram(node.Membership.Find(client.Name)?.Version ?? "") >= ClusterVersion.NumberedFields;
+        ClusterVersion.OfProgram(node.Membership.Find(client.Name)?.Version ?? "") == ClusterVersion.NumberedFields;
 
     private void QueueResponse(NodeId client, CommandResponse response)
     {

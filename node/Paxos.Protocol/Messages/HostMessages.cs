@@ -22,6 +22,12 @@ public sealed record ClientRequest(
 
     /// <summary>How much longer a write is awaited if it may have been proposed.</summary>
     internal long OvertimeMilliseconds { get; init; }
+
+    /// <summary>The decoded write, if it may be heavy. It is then weighed before it is submitted.</summary>
+    internal Operation? Weighable { get; init; }
+
+    /// <summary>The work of a write that was found heavy; 0 for any other request.</summary>
+    internal long Visits { get; init; }
 }
 
 /// <summary>How a <see cref="ClientRequest"/> is served.</summary>
@@ -66,6 +72,9 @@ public enum ClientResponseKind
 
     /// <summary>The session expired after a write was sent. It may have happened.</summary>
     SessionExpired = 6,
+
+    /// <summary>The write takes more work than it was queued with. Nothing was stored, and the host queues it again.</summary>
+    Heavy = 7,
 }
 
 /// <summary>The response to a <see cref="ClientRequest"/>, from the client role to the host.</summary>
@@ -79,7 +88,7 @@ public sealed record ClientResponse(ulong RequestId, ClientResponseKind Kind, Re
     /// <summary>Takes the place of the encoded result within a process.</summary>
     internal StoredChanges? Changes { get; init; }
 
-    /// <inheritdoc cref="Sessions.CommandResponse.Visits"/>
+    /// <summary>The work of a heavy write.</summary>
     internal long Visits { get; init; }
 
     internal OperationResult ReadResult() => Changes?.Detached ?? OperationResultCodec.Decode(Result);

@@ -1,3 +1,4 @@
+using Paxos.Protocol.FlowControl;
 using Paxos.Protocol.Log;
 using Paxos.Protocol.Messages;
 using Paxos.Protocol.Nodes;
@@ -18,6 +19,7 @@ public sealed class Client : AdoptingNode
     private readonly ClientRoutes routes;
     private readonly ClientSessions sessions;
     private readonly SessionWrites writes;
+    private readonly WriteWeigher weigher;
     private readonly LearnerQueries queries;
     private readonly EveryLearnerQueries everyLearnerQueries;
     private readonly LearnerChoice learnerChoice;
@@ -33,6 +35,7 @@ public sealed class Client : AdoptingNode
         everyLearnerQueries = new EveryLearnerQueries(this, routes);
         learnerChoice = new LearnerChoice(this, routes, sessions, queries);
         Calls = new CallMonitor(this, routes, sessions);
+        routes.Weigher = weigher = new WriteWeigher(new WeighingHost(this, routes, writes, Calls));
     }
 
     /// <inheritdoc/>
@@ -77,7 +80,7 @@ public sealed class Client : AdoptingNode
     public int SessionCount => sessions.Count;
 
     /// <summary>How many writes and reads wait for their responses.</summary>
-    public int PendingCount => writes.Count + queries.ReadCount;
+    public int PendingCount => writes.Count + weigher.Count + queries.ReadCount;
 
     /// <summary>How many watches wait for changes.</summary>
     public int WatchCount => queries.WatchCount;
@@ -127,6 +130,7 @@ public sealed class Client : AdoptingNode
     /// <inheritdoc/>
     protected override void OnRoleTick()
     {
+        weigher.Tick();
         writes.Expire();
         queries.Expire();
         everyLearnerQueries.Tick();
@@ -151,6 +155,7 @@ public sealed class Client : AdoptingNode
     {
         if (Configuration is not null)
         {
+            weigher.Flush();
             writes.Flush();
             queries.Flush();
         }
@@ -178,8 +183,7 @@ public sealed class Client : AdoptingNode
         }
         else if (request.Kind == RequestKind.Write)
         {
-            writes.Add(request, deadline);
-            Calls.ExpectCommit();
+            weigher.Add(request, deadline);
         }
         else
         {
@@ -211,6 +215,10 @@ public sealed class Client : AdoptingNode
         if (requestId == CallMonitor.ProbeId)
         {
             Calls.Reads.Succeed(Now);
+        }
+        else if (requestId >= WriteWeigher.FirstId)
+        {
+            weigher.OnAnswer(requestId, response.Result);
         }
         else if (!queries.TryComplete(requestId, response))
         {

@@ -1,3 +1,4 @@
+using Paxos.Protocol.FlowControl;
 using Paxos.Protocol.Log;
 using Paxos.Protocol.Messages;
 using Paxos.Protocol.Nodes;
@@ -27,6 +28,9 @@ internal sealed class ClientRoutes(BaseNode node)
     /// <summary>The name of the learner that responds to commands, reads and watches; empty while none is known.</summary>
     public string Learner { get; set; } = string.Empty;
 
+    /// <summary>Is told of the end of each write that may be heavy.</summary>
+    public WriteWeigher? Weigher { get; set; }
+
     /// <summary>How many have been completed.</summary>
     public long LinearizableReads { get; private set; }
 
@@ -55,9 +59,16 @@ internal sealed class ClientRoutes(BaseNode node)
     public void Complete(ClientRequest request, ReadOnlyMemory<byte> result, StoredChanges? changes = null, long visits = 0)
     {
         LinearizableReads += request.Kind == RequestKind.LinearizableRead ? 1 : 0;
+        visits = End(request, visits);
         node.SendToHost(new ClientResponse(request.RequestId, ClientResponseKind.Done, result, "") { Changes = changes, Visits = visits });
     }
 
-    public void Fail(ClientRequest request, ClientResponseKind kind, string reason) =>
-        node.SendToHost(new ClientResponse(request.RequestId, kind, default, reason));
+    public void Fail(ClientRequest request, ClientResponseKind kind, string reason, long visits = 0)
+    {
+        End(request, reportedVisits: 0);
+        node.SendToHost(new ClientResponse(request.RequestId, kind, default, reason) { Visits = visits });
+    }
+
+    private long End(ClientRequest request, long reportedVisits) =>
+        request.Weighable is null ? 0 : Weigher!.OnEnded(request, reportedVisits);
 }

@@ -18,7 +18,8 @@ namespace Paxos.Node.ClientApi.Requests;
 /// <remarks>
 /// A request is first offered to the fair-queueing scheduler, which lets it through, queues it or refuses it. Once let through, it is
 /// posted to the inbox and stays in <c>pending</c> until the response with its id arrives. Each response frees capacity, so the next queued
-/// requests are posted then. A request that is still queued after three quarters of its timeout fails without being sent.
+/// requests are posted then. A request that is still queued after three quarters of its timeout fails without being sent. A write that
+/// the client role finds heavy comes back unsent, and is offered to the scheduler again with its work.
 /// </remarks>
 internal sealed class ClientRequests(Inbox inbox, NodeId client, NodeGate node, WriteGate credit, TimeProvider timeProvider)
     : IHostMessageHandler
@@ -73,6 +74,7 @@ internal sealed class ClientRequests(Inbox inbox, NodeId client, NodeGate node, 
             new ClientRequest(Interlocked.Increment(ref lastId), operation, kind, (long)deadline.TotalMilliseconds)
             {
                 IsUrgent = requester.Class >= RequestClass.Cleanup,
+                Weighable = kind == RequestKind.Write ? requester.Weighable : null,
             },
             requester);
         var watches = kind == RequestKind.Watch ? 1 : 0;
@@ -82,11 +84,26 @@ internal sealed class ClientRequests(Inbox inbox, NodeId client, NodeGate node, 
         {
             Interlocked.Add(ref watchCount, watches);
             Interlocked.Add(ref writeCount, writes);
-            var isQueued = SendOrQueue(request, Interlocked.Increment(ref pendingCount));
-            using var queueTimer = isQueued ? StartQueueTimer(request, deadline) : null;
-            await using var registration = cancellationToken.UnsafeRegister(
-                static (source, token) => ((ScheduledRequest)source!).TrySetCanceled(token), request);
-            return CountIfFailed(await request.Task, writes);
+            var count = Interlocked.Increment(ref pendingCount);
+            var start = request.Request.Weighable is null ? 0 : timeProvider.GetTimestamp();
+            for (var left = deadline; ; count = 1)
+            {
+                using var queueTimer = SendOrQueue(request, count) ? StartQueueTimer(request, left) : null;
+                await using var registration = cancellationToken.UnsafeRegister(
+                    static (source, token) => ((ScheduledRequest)source!).TrySetCanceled(token), request);
+                var response = await request.Task;
+                if (response.Kind != ClientResponseKind.Heavy)
+                {
+                    return CountIfFailed(response, writes);
+                }
+
+                // It keeps its place among the pending requests, so a full node does not refuse it now.
+                cancellationToken.ThrowIfCancellationRequested();
+                requester.Trace?.Add(CallWait.Queue, scheduler.FindQueueTime(request));
+                left = RequestTimeouts.Left(deadline, timeProvider.GetElapsedTime(start));
+                var heavy = request.Request with { Visits = response.Visits, DeadlineMilliseconds = (long)left.TotalMilliseconds };
+                request = new ScheduledRequest(heavy, requester);
+            }
         }
         finally
         {

@@ -21,9 +21,9 @@ internal sealed class CostlyCallers(TimeProvider timeProvider)
     public int NodeCount { get; private set; }
 
     /// <summary>Takes note of a request that has finished.</summary>
-    public void Observe(Requester requester, TimeSpan latency, bool othersWait)
+    public void Observe(Requester requester, long visits, TimeSpan latency, bool othersWait)
     {
-        if (requester.RangeWrite?.Visits >= RangeWriteCosts.CostlyVisits && (othersWait || latency >= FeltLatency))
+        if (visits >= WorkLimits.CostlyVisits && (othersWait || latency >= FeltLatency))
         {
             last = new(requester, timeProvider.GetTimestamp());
         }

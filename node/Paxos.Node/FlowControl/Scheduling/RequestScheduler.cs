@@ -34,14 +34,13 @@ internal sealed class ScheduledRequest(ClientRequest request, Requester requeste
     /// <summary>The time spent in the queue; null until a queued request is sent.</summary>
     public TimeSpan? Queued { get; set; } = TimeSpan.Zero;
 
-    // A transaction that only reads is served outside the log.
-    RangeWrite? ILaneRequest.RangeWrite => Request.Kind == RequestKind.Write ? Requester.RangeWrite : null;
+    public long Visits => Request.Visits;
 
     /// <summary>Deducts the time in the queue from the deadline of a request that is about to be sent.</summary>
     public void AdjustDeadline()
     {
         var left = Math.Max(1, Request.DeadlineMilliseconds - (long)Queued!.Value.TotalMilliseconds);
-        var overtime = Math.Max(0, RangeWriteCosts.FindPatienceMilliseconds(Requester.RangeWrite?.ExpectedVisits ?? 0) - left);
+        var overtime = Math.Max(0, WorkLimits.FindPatienceMilliseconds(Visits) - left);
         if (left != Request.DeadlineMilliseconds || overtime > 0)
         {
             Request = Request with { DeadlineMilliseconds = left, OvertimeMilliseconds = overtime };
@@ -128,13 +127,14 @@ internal sealed class RequestScheduler(TimeProvider timeProvider)
 
         var now = Now;
         var connection = request.Requester.Connection;
+        var isDone = response.Kind == ClientResponseKind.Done;
+        var visits = isDone ? response.Visits : 0;
         lock (gate)
         {
             connection?.Requests -= 1;
-            request.Requester.RangeWrite?.Visits = response.Visits;
-            CostlyCallers.Observe(request.Requester, now - request.Since, othersWait: lane.Waiting.Count > 0);
-            RequestLanes.Finish(request, isDone: response.Kind == ClientResponseKind.Done, now);
-            if (response.Kind == ClientResponseKind.Done)
+            CostlyCallers.Observe(request.Requester, visits, now - request.Since, othersWait: lane.Waiting.Count > 0);
+            RequestLanes.Finish(request, isDone, now, visits);
+            if (isDone)
             {
                 if (request.Request.Kind != RequestKind.Write)
                 {
@@ -148,7 +148,7 @@ internal sealed class RequestScheduler(TimeProvider timeProvider)
                 }
             }
 
-            pause = RequestLanes.PauseAfter(request, CostlyCallers.NodeCount, now);
+            pause = RequestLanes.PauseAfter(request, visits, CostlyCallers.NodeCount, now);
             return TakeDue(lane, now);
         }
     }

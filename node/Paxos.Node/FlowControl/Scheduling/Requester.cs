@@ -17,8 +17,8 @@ internal readonly record struct Requester(CallerConnection? Connection, string U
     /// <summary>The estimated bytes by which the request enlarges the store. They are reserved before it is sent.</summary>
     public long Growth { get; private init; }
 
-    /// <inheritdoc cref="ILaneRequest.RangeWrite"/>
-    public RangeWrite? RangeWrite { get; private init; }
+    /// <summary>The operation, if it is heavy in some store.</summary>
+    public Operation? Weighable { get; private init; }
 
     /// <summary>The call that waits for the request; null if none does, or it is not traced.</summary>
     public CallTrace? Trace { get; private init; }
@@ -33,7 +33,7 @@ internal readonly record struct Requester(CallerConnection? Connection, string U
         return new(connection, caller?.Name ?? string.Empty, ClassOf(operation))
         {
             Growth = WriteGrowth.Estimate(operation),
-            RangeWrite = RangeWrite.Of(operation),
+            Weighable = WorkLimits.MayBeHeavy(operation) ? operation : null,
 
             // A large read prefetches its chunks (slices) and closes its snapshot (view) afterwards. Both may outlast the call, so they are
             // not traced.

@@ -74,6 +74,7 @@ internal enum ViewOperationKind : byte
     Versions = 7,
     RetainedChanges = 8,
     LeaseSurvey = 9,
+    Weigh = 10,
 }
 
 /// <summary>The byte after <see cref="OperationKind.Replica"/>.</summary>

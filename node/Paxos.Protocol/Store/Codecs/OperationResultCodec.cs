@@ -55,6 +55,7 @@ public static class OperationResultCodec
         SurveyResult it => writer.Kind(ResultKind.Survey).SurveyResult(it),
         VersionsResult it => writer.Kind(ResultKind.Versions).VersionsResult(it),
         LeaseSurveyResult it => writer.Kind(ResultKind.LeaseSurvey).LeaseSurveyResult(it),
+        WeightsResult it => writer.Kind(ResultKind.Weights).WeightsResult(it),
         ReplicaResult it when it.Version > ClusterVersion.Initial =>
             EncodeReplica(it, it.Version.Write(writer.Kind(ResultKind.ReplicaAtVersion))),
         ReplicaResult it => EncodeReplica(it, writer),
@@ -112,9 +113,10 @@ public static class OperationResultCodec
             ResultKind.Survey => reader.SurveyResult(),
             ResultKind.Versions => reader.VersionsResult(),
             ResultKind.LeaseSurvey => reader.LeaseSurveyResult(),
+            ResultKind.Weights => reader.WeightsResult(),
             ResultKind.Replica or ResultKind.ReplicaWithSummaries => DecodeReplica(ClusterVersion.Initial, kind, ref reader),
             ResultKind.ReplicaAtVersion => DecodeReplica(ClusterVersion.Read(ref reader), (ResultKind)reader.Byte(), ref reader),
-            _ => throw new EncodingException($"A result's kind must be 1 to 29, and kind 20 cannot be nested. It is {kind:D}."),
+            _ => throw new EncodingException($"A result's kind must be 1 to 30, and kind 20 cannot be nested. It is {kind:D}."),
         };
     }
 

@@ -44,6 +44,7 @@ internal static class ViewFields
             .SignedVarint(it.Lease).Varint((ulong)it.Limit),
         // Reads watch events from history that is briefly retained after a compaction.
         RetainedChangesOperation it => OperationCodec.Encode(it.Changes, writer.Kind(ViewOperationKind.RetainedChanges)),
+        WeighOperation it => writer.Kind(ViewOperationKind.Weigh).List(it.Writes, static (writer, write) => writer.Bytes(write.Span)),
         _ => throw new UnreachableException($"Unknown operation type: {operation.GetType().Name}."),
     };
 
@@ -74,8 +75,10 @@ internal static class ViewFields
             case ViewOperationKind.RetainedChanges:
                 return new RetainedChangesOperation(
                     readInner(ref reader) as ChangesOperation ?? throw new EncodingException("Only changes are retained."));
+            case ViewOperationKind.Weigh:
+                return new WeighOperation(reader.List(static (ref reader) => reader.Bytes()));
             case var kind:
-                throw new UnsupportedFormatException($"The kind of a view's operation must be 1 to 9. It is {kind:D}.");
+                throw new UnsupportedFormatException($"The kind of a view's operation must be 1 to 10. It is {kind:D}.");
         }
     }
 
@@ -84,6 +87,14 @@ internal static class ViewFields
 
     public static IReadOnlyList<ScanSize> ScanSizes(this ref ByteReader reader) =>
         reader.List(static (ref reader) => new ScanSize(reader.SignedVarint(), reader.Boolean(), reader.SignedVarint()));
+
+    public static ByteWriter WeightsResult(this ByteWriter writer, WeightsResult result) =>
+        writer.List(result.Visits, static (writer, visits) => writer.Varint((ulong)visits)).Varint((ulong)result.Totals.Keys)
+            .Varint((ulong)result.Totals.KeyBytesMax).Varint((ulong)result.Totals.EntryBytesMax).Boolean(result.Totals.HasColdValues);
+
+    public static WeightsResult WeightsResult(this ref ByteReader reader) => new(
+        reader.List(static (ref reader) => (long)reader.NonNegativeInt()),
+        new(reader.NonNegativeInt(), reader.NonNegativeInt(), reader.NonNegativeInt(), reader.Boolean()));
 
     private static OpenViewOperation ReadOpenView(ref ByteReader reader, ItemReader<Operation> readInner)
     {

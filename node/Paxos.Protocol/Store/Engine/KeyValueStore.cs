@@ -41,6 +41,7 @@ public sealed partial class KeyValueStore
         reads = new KeyOperations(keys, leases, readBudget);
         leasing = new LeaseOperations(this, keys, leases);
         Values = new StoreValues(keys, arena);
+        Sizes = new CurrentSizes(keys, leases, arena, Values);
         access = new AccessCheck(AccessTable.Empty, leases);
         replication = new ReplicaEditor(this, leases);
     }
@@ -74,6 +75,8 @@ public sealed partial class KeyValueStore
 
     /// <summary>The key space, for importing a snapshot.</summary>
     internal KeySpace KeySpace => keys;
+
+    internal CurrentSizes Sizes { get; }
 
     /// <summary>The budget of the writer. Each read in the event loop gets one of the same size.</summary>
     internal WorkBudget Budget => keys.Budget;

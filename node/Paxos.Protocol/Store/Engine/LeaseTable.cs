@@ -51,6 +51,8 @@ internal sealed class LeaseTable
     /// <summary>The keys attached to a lease, in the order of their bytes.</summary>
     public PackedKeySet KeysOf(long id) => keysByLease.TryGetValue(id, out var attached) ? attached : [];
 
+    public int CountKeysOf(long id) => keysByLease.TryGetValue(id, out var attached) ? attached.Count : 0;
+
     /// <summary>Moves a key from one lease to another.</summary>
     /// <param name="oldLease">The previous lease; 0 for none.</param>
     /// <param name="newLease">The new lease; 0 for none.</param>

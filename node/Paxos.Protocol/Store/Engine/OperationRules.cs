@@ -43,7 +43,7 @@ public static class OperationRules
             : new FailedResult(StoreError.Malformed, "A backup has a key or a lease that no store can have had."),
         // Nothing to validate. A ViewStep measures, reads or closes a view that is already open.
         CompactOperation or RenewLeaseOperation or RevokeLeaseOperation or TimeToLiveOperation or LeasesOperation or AlarmOperation
-            or HashOperation or StatisticsOperation or QuotasOperation or ViewStep => null,
+            or HashOperation or StatisticsOperation or QuotasOperation or ViewStep or WeighOperation => null,
         _ => throw new UnreachableException($"Unknown operation type: {operation.GetType().Name}."),
     };
 

@@ -38,11 +38,13 @@ internal readonly struct RangeReader(KeyTree keys, ChangeLog changes, long curre
         }
 
         var revision = range.Revision <= 0 ? currentRevision : range.Revision;
-        var endsAtLimit = RangeSorter.IsInKeyOrder(range)
-            && range is { Limit: > 0, MinModRevision: 0, MaxModRevision: 0, MinCreateRevision: 0, MaxCreateRevision: 0 };
+        var endsAtLimit = RangeSorter.IsInKeyOrder(range) && range.Limit > 0 && !HasFilters(range);
         return counter.CountVisits(keyRange, revision)
             + (range.HasCountOnly ? 0 : Math.Min(counter.CountMax(keyRange, revision), endsAtLimit ? range.Limit : long.MaxValue));
     }
+
+    public static bool HasFilters(RangeOperation range) =>
+        range is not { MinModRevision: 0, MaxModRevision: 0, MinCreateRevision: 0, MaxCreateRevision: 0 };
 
     /// <summary>Whether a version passes the filters of a range.</summary>
     public static bool IsWanted(RangeOperation range, in KeyVersion version) =>

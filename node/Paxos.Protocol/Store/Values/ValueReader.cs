@@ -8,11 +8,11 @@ namespace Paxos.Protocol.Store.Values;
 /// </summary>
 internal sealed class ValueReader
 {
+    /// <summary>A read from a fast disk takes about as long as this many visits in memory.</summary>
+    public const int VisitsPerRead = 256;
+
     // The last two values of at least this size are cached: one may span several chunks of a response, and a watch event has two values.
     private const int CachedBytesMin = 32 << 10;
-
-    // A read from a fast disk takes about as long as this many visits in memory.
-    private const int VisitsPerRead = 256;
 
     private CachedValue? last;
     private CachedValue? beforeLast;

@@ -55,6 +55,12 @@ internal sealed class VersionArena
 
     public ValueCounters Values { get; } = new();
 
+    /// <summary>The longest key that was ever added.</summary>
+    public int KeyBytesMax { get; private set; }
+
+    /// <summary>The longest key with its value that was ever added.</summary>
+    public int EntryBytesMax { get; private set; }
+
     /// <summary>How many pages were dropped or replaced so far.</summary>
     public long DroppedPages { get; private set; }
 
@@ -80,6 +86,8 @@ internal sealed class VersionArena
     /// <param name="previous">Another version of the key, if it has one.</param>
     public VersionId Add(ReadOnlyMemory<byte> key, in KeyVersion version, VersionId? previous)
     {
+        KeyBytesMax = Math.Max(KeyBytesMax, key.Length);
+        EntryBytesMax = Math.Max(EntryBytesMax, key.Length + version.Value.Length);
         if (key.Length > VersionPage.RepeatedKeyBytesMax)
         {
             key = previous is { } previousId ? Pages.ReadKey(previousId) : key.ToArray();

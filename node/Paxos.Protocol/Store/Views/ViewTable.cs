@@ -46,6 +46,11 @@ public sealed class ViewTable(ViewLimits limits, Prng random)
             return (small, null);
         }
 
+        if (operation is WeighOperation weigh)
+        {
+            return (store.Sizes.Weigh(weigh), null);
+        }
+
         if (queriesInFlight.Count >= ViewLimits.WorkMax || queriesInFlight.Contains(query))
         {
             return default;

@@ -1,0 +1,48 @@
+using Paxos.Protocol.Scheduling;
+using Paxos.Protocol.Store;
+using Paxos.Protocol.Store.Work;
+
+namespace Paxos.Protocol.FlowControl;
+
+/// <summary>
+/// How the work of a write decides its way (rule S7 in protocol.md). A <em>light</em> write is queued by its bytes alone. A <em>heavy</em>
+/// one waits in a lane that counts work, and a <em>costly</em> one fills that lane's window by itself.
+/// </summary>
+internal static class WorkLimits
+{
+    /// <summary>What queues charge for a visit. The smallest window then holds 4 ms of a learner's time.</summary>
+    public const long BytesPerVisit = 4;
+
+    /// <summary>The work that any write may take. A smallest window of small requests then holds less than 0.1 s.</summary>
+    public const long LightVisits = WorkBudget.UsualVisits / 8;
+
+    /// <summary>One such write fills the smallest window.</summary>
+    public const long CostlyVisits = InFlightWindow.BytesMin / BytesPerVisit;
+
+    // The learners' idle time, as a part of each round of costly writes.
+    private const double IdleFactor = 0.25;
+
+    // A longer latency may be an outage and not work.
+    private static readonly TimeSpan TurnMax = TimeSpan.FromMilliseconds(500);
+
+    /// <summary>Whether an operation is a write that is heavy in some store. Any other is never weighed.</summary>
+    public static bool MayBeHeavy(Operation operation) =>
+        operation is not RangeOperation && WriteWork.Estimate(operation, StoreTotals.Largest) > LightVisits;
+
+    /// <summary>
+    /// The most work that a write may take without being queued again. Its bytes have paid for some. A heavy write may have doubled, so
+    /// that one whose range grows steadily is sent in the end.
+    /// </summary>
+    /// <param name="queuedVisits">The work that it was queued with; 0 in the lanes of light writes.</param>
+    public static long FindAllowance(long bytes, long queuedVisits) => LightVisits + (bytes / BytesPerVisit) + (2 * queuedVisits);
+
+    /// <summary>
+    /// How long a write is awaited at least. If a costly one left the window at its caller's deadline, impatient callers could send writes
+    /// faster than learners apply them.
+    /// </summary>
+    public static long FindPatienceMilliseconds(long visits) => visits < CostlyVisits ? 0 : 5_000 + (8 * visits / WorkBudget.UsualVisits);
+
+    /// <summary>The pause after a costly write: a turn for each other client node with such writes, and some idle time.</summary>
+    public static TimeSpan FindPause(TimeSpan latency, int costlyNodes) =>
+        (latency < TurnMax ? latency : TurnMax) * (((1 + IdleFactor) * Math.Max(1, costlyNodes)) - 1);
+}

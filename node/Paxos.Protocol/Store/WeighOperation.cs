@@ -1,0 +1,10 @@
+using Paxos.Protocol.Store.Work;
+
+namespace Paxos.Protocol.Store;
+
+/// <summary>Asks a learner what writes would cost now. It changes nothing, and only client nodes send it.</summary>
+/// <param name="Writes">Each is encoded on its own, so that a malformed one does not spoil the others.</param>
+internal sealed record WeighOperation(IReadOnlyList<ReadOnlyMemory<byte>> Writes) : ViewOperation;
+
+/// <param name="Visits">The estimate of <see cref="WriteWork"/> for each write, in their order.</param>
+internal sealed record WeightsResult(IReadOnlyList<long> Visits, StoreTotals Totals) : OperationResult;
