@@ -26,6 +26,9 @@ public interface ILaneRequest
 
     /// <summary>The work of a write that was found heavy; 0 for any other request.</summary>
     public long Visits => 0;
+
+    /// <summary>Whether it has had its turn among the heavy writes, and was then found heavier.</summary>
+    public bool HasHadTurn => false;
 }
 
 /// <summary>
@@ -41,18 +44,22 @@ public sealed class Lane(FastestAnswer fastest)
 
     internal InFlightWindow Window { get; } = new(fastest);
 
-    /// <summary>Whether this is the lane of heavy writes.</summary>
-    internal bool IsHeavy { get; init; }
+    /// <summary>Null unless this is the lane of heavy writes.</summary>
+    internal WorkPacer? Pacer { get; init; }
 
     /// <summary>Whether it sends nothing, so that learners can catch up. See <see cref="RequestLanes.PauseAfter"/>.</summary>
     internal bool IsPaused { get; set; }
 
     // The few requests that a window always admits would be too many if they were costly.
-    internal bool HasCapacity => IsHeavy ? Window.IsBelowLimit && !IsPaused : Window.HasCapacity;
+    internal bool HasCapacity => Pacer is null ? Window.HasCapacity : Window.IsBelowLimit && !IsPaused;
 
     internal static long SizeOf(ILaneRequest request, long visits) => request.Bytes + (WorkLimits.BytesPerVisit * visits);
 
-    internal void Send(ILaneRequest request) => Window.Add(SizeOf(request, request.Visits));
+    // A costly write fills a window of any size, so it does not matter how much heavier it has become in the queue.
+    internal static long WindowSizeOf(ILaneRequest request) =>
+        request.Visits >= WorkLimits.CostlyVisits ? InFlightWindow.BytesMax : SizeOf(request, request.Visits);
+
+    internal void Send(ILaneRequest request) => Window.Add(WindowSizeOf(request));
 }
 
 /// <summary>The admission decision for a new request.</summary>
@@ -82,6 +89,9 @@ public sealed class RequestLanes
     private const int LightBytesMax = 4 << 10;
     private const int ClassCount = (int)RequestClass.Liveness + 1;
 
+    // A write that has grown goes first. Behind the others, whose weights are as stale, it would wait until all were weighed again.
+    private static readonly FlowId Reweighed = new(string.Empty, ulong.MaxValue);
+
     // One lane per class for each of the kinds 1 to 3: write, linearizable read and serializable read. The last is for heavy writes.
     private readonly Lane[] lanes = CreateLanes();
 
@@ -98,7 +108,7 @@ public sealed class RequestLanes
     public static void Finish(ILaneRequest request, bool isDone, TimeSpan now, long visits = 0)
     {
         var lane = request.Lane!;
-        lane.Window.Remove(Lane.SizeOf(request, request.Visits));
+        lane.Window.Remove(Lane.WindowSizeOf(request));
         if (isDone)
         {
             lane.AnsweredAt = now;
@@ -144,31 +154,32 @@ public sealed class RequestLanes
         }
 
         added.Queued = null;
-        added.Place = lane.Waiting.Enqueue(added.Flow, added, Lane.SizeOf(added, added.Visits));
+        added.Place = added.HasHadTurn
+            ? lane.Waiting.Enqueue(Reweighed, added, bytes: 1)
+            : lane.Waiting.Enqueue(added.Flow, added, Lane.SizeOf(added, added.Visits));
         return Arrival.Waits;
     }
 
-    /// <summary>
-    /// Pauses the lane of a costly write that has just finished, if more wait. Client nodes go at the pace of their own learners, so
-    /// without idle time a slightly slower learner would fall ever further behind.
-    /// </summary>
+    /// <summary>Pauses the lane of a heavy write that has just finished, if its <see cref="WorkPacer"/> asks for that.</summary>
     /// <param name="costlyNodes">How many client nodes are known to have costly callers.</param>
     /// <returns>The time after which the caller must end the pause; null if none has begun.</returns>
     internal static TimeSpan? PauseAfter(ILaneRequest request, long visits, int costlyNodes, TimeSpan now)
     {
-        if (visits < WorkLimits.CostlyVisits || request.Lane is not { IsHeavy: true, IsPaused: false, Waiting.Count: > 0 } lane)
+        var lane = request.Lane!;
+        var pause = lane.Pacer?.OnDone(visits, request.Since, now, othersWait: lane.Waiting.Count > 0, costlyNodes);
+        if (pause is null || lane.IsPaused)
         {
             return null;
         }
 
         lane.IsPaused = true;
-        return WorkLimits.FindPause(now - request.Since, costlyNodes);
+        return pause;
     }
 
     private static Lane[] CreateLanes()
     {
         FastestAnswer[] kinds = [new(), new(), new()];
         var byClass = kinds.SelectMany(fastest => Enumerable.Repeat(fastest, ClassCount), (_, fastest) => new Lane(fastest));
-        return [.. byClass, new(kinds[0]) { IsHeavy = true }];
+        return [.. byClass, new(kinds[0]) { Pacer = new() }];
     }
 }

@@ -16,14 +16,8 @@ internal static class WorkLimits
     /// <summary>The work that any write may take. A smallest window of small requests then holds less than 0.1 s.</summary>
     public const long LightVisits = WorkBudget.UsualVisits / 8;
 
-    /// <summary>One such write fills the smallest window.</summary>
+    /// <summary>So much work fills the smallest window. Such a write is sent alone.</summary>
     public const long CostlyVisits = InFlightWindow.BytesMin / BytesPerVisit;
-
-    // The learners' idle time, as a part of each round of costly writes.
-    private const double IdleFactor = 0.25;
-
-    // A longer latency may be an outage and not work.
-    private static readonly TimeSpan TurnMax = TimeSpan.FromMilliseconds(500);
 
     /// <summary>Whether an operation is a write that is heavy in some store. Any other is never weighed.</summary>
     public static bool MayBeHeavy(Operation operation) =>
@@ -41,8 +35,4 @@ internal static class WorkLimits
     /// faster than learners apply them.
     /// </summary>
     public static long FindPatienceMilliseconds(long visits) => visits < CostlyVisits ? 0 : 5_000 + (8 * visits / WorkBudget.UsualVisits);
-
-    /// <summary>The pause after a costly write: a turn for each other client node with such writes, and some idle time.</summary>
-    public static TimeSpan FindPause(TimeSpan latency, int costlyNodes) =>
-        (latency < TurnMax ? latency : TurnMax) * (((1 + IdleFactor) * Math.Max(1, costlyNodes)) - 1);
 }

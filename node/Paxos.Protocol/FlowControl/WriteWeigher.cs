@@ -82,7 +82,8 @@ internal sealed class WriteWeigher(IWeighingHost host)
     /// <summary>Submits a write or refuses it, at once or when the learner has answered.</summary>
     public void Add(ClientRequest write, Instant deadline)
     {
-        if (write.Weighable is not { } operation)
+        // A costly write is alone in its lane's window, whatever it weighs by now.
+        if (write is not { Weighable: { } operation, Visits: < WorkLimits.CostlyVisits })
         {
             host.Submit(write, deadline);
         }

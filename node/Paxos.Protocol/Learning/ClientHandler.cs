@@ -91,6 +91,7 @@ internal sealed class ClientHandler
     public void Flush()
     {
         reads.Flush(leader.Node);
+        Responder.Leases.Flush();
         Watches.EndExpired();
         Subscriptions.Flush();
     }

@@ -21,6 +21,8 @@ internal sealed class QueryResponder(BaseNode node, AppliedState state, ValueSto
 
     public int ViewCount => views.Count;
 
+    public LeaseReads Leases => field ??= new(node, state, views, Send);
+
     /// <inheritdoc cref="HeldViews.OldestGeneration"/>
     public long OldestView => views.Held.OldestGeneration;
 
@@ -39,6 +41,10 @@ internal sealed class QueryResponder(BaseNode node, AppliedState state, ValueSto
             && ReplicaRules.FindLinearizableRefusal(state.Machine.Store.Replica, operation, isCaughtUp) is { } refusal)
         {
             Send(id, refusal);
+        }
+        else if (Caller.Unwrap(operation).Inner is TimeToLiveOperation)
+        {
+            Leases.Respond(id, query.Kind, operation);
         }
         else if (gate.IsOpen)
         {
@@ -105,6 +111,11 @@ internal sealed class QueryResponder(BaseNode node, AppliedState state, ValueSto
     private void Execute(ViewQuery query, Operation operation)
     {
         var (result, work) = Serve(query, operation);
+        Send(query, result, work);
+    }
+
+    private void Send(ViewQuery query, OperationResult? result, ViewWork? work)
+    {
         Send(query, result);
         if (work is not null)
         {

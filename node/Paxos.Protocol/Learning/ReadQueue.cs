@@ -75,6 +75,7 @@ internal sealed class ReadQueue(BaseNode node, AppliedState state, RightsHorizon
 
         if (reads.Count > 0)
         {
+            responder.Leases.LeaderTime = response.ClusterTime;
             awaitingApply.Add((response.Slot, reads));
         }
     }

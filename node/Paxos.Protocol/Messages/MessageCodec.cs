@@ -230,6 +230,8 @@ public static class MessageCodec
         ReadIndexRequest { Confirmation: { } confirmation } it =>
             writer.Kind(MessageKind.ConfirmedReadIndexRequest).Fixed64(it.Nonce).Ballot(confirmation.Promised).Disk(confirmation.Acceptor),
         ReadIndexRequest it => writer.Kind(MessageKind.ReadIndexRequest).Fixed64(it.Nonce),
+        ReadIndexResponse { ClusterTime: { } time } it =>
+            writer.Kind(MessageKind.TimedReadIndexResponse).Fixed64(it.Nonce).Slot(it.Slot).SignedVarint(time),
         ReadIndexResponse it => writer.Kind(MessageKind.ReadIndexResponse).Fixed64(it.Nonce).Slot(it.Slot),
         _ => null,
     };
@@ -284,6 +286,8 @@ public static class MessageCodec
         MessageKind.QueryResponse => new QueryResponse(reader.Varint(), reader.Bytes()),
         MessageKind.ReadIndexRequest => new ReadIndexRequest(reader.Fixed64()),
         MessageKind.ReadIndexResponse => new ReadIndexResponse(reader.Fixed64(), reader.Slot()),
+        MessageKind.TimedReadIndexResponse =>
+            new ReadIndexResponse(reader.Fixed64(), reader.Slot()) { ClusterTime = reader.SignedVarint() },
         MessageKind.ConfirmedReadIndexRequest =>
             new ReadIndexRequest(reader.Fixed64()) { Confirmation = new Confirmation(reader.Ballot(), reader.Disk()) },
         _ => null,

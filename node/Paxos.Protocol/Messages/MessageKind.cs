@@ -55,6 +55,7 @@ internal enum MessageKind : byte
     RouteProbeResponse = 62,
     CommandsInquiry = 65,
     CommandsAbsent = 66,
+    TimedReadIndexResponse = 67,
 
     // Snapshots.
     SnapshotStatusRequest = 70,

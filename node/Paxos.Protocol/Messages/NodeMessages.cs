@@ -339,4 +339,8 @@ public readonly record struct Confirmation(Ballot Promised, DiskId Acceptor);
 /// <summary>The slots up to <paramref name="Slot"/> contain every write that was acknowledged before the request.</summary>
 /// <param name="Nonce">Copied from the request.</param>
 /// <param name="Slot">The read index when the request arrived (rule R3), confirmed by a phase-2 quorum (rules R1, R2).</param>
-public sealed record ReadIndexResponse(ulong Nonce, Slot Slot) : Message;
+public sealed record ReadIndexResponse(ulong Nonce, Slot Slot) : Message
+{
+    /// <summary>The leader's clock, which runs on between batches. Null from and for version 0.8.</summary>
+    internal long? ClusterTime { get; init; }
+}

@@ -1,4 +1,5 @@
 using Paxos.Protocol.Electing;
+using Paxos.Protocol.Encoding;
 using Paxos.Protocol.Log;
 using Paxos.Protocol.Messages;
 using Paxos.Protocol.Placing;
@@ -109,7 +110,7 @@ internal sealed class Leading : ProposerState
                 Reconfiguration.OnProgress(progress);
                 break;
             case ReadIndexRequest request when IsConfirmedWithoutRound(request):
-                Proposer.SendAtOnce(from, new ReadIndexResponse(request.Nonce, forwarding.ReadIndex));
+                SendReadIndex(from, request.Nonce, forwarding.ReadIndex);
                 break;
             case Submit submit:
                 OnSubmit(from, submit);
@@ -290,6 +291,12 @@ internal sealed class Leading : ProposerState
         }
     }
 
+    // An older learner could not decode the time.
+    private void SendReadIndex(NodeId learner, ulong nonce, Slot slot) => Proposer.SendAtOnce(learner, new ReadIndexResponse(nonce, slot)
+    {
+        ClusterTime = Proposer.Membership.RunsProgramAfter(learner.Name, ClusterVersion.NumberedFields) ? clock.Milliseconds : null,
+    });
+
     // Each response also shows that the acceptor has promised no higher ballot. Returns the acceptor's index, or -1 for a non-member.
     private int OnAcceptorResponse(DiskId acceptor, ulong counter, bool hasSpace)
     {
@@ -301,7 +308,7 @@ internal sealed class Leading : ProposerState
 
         foreach (var (learner, response) in reads.OnAcceptorResponse(index, counter))
         {
-            Proposer.SendAtOnce(learner, response);
+            SendReadIndex(learner, response.Nonce, response.Slot);
         }
 
         Reconfiguration.Probes.OnContact(index, hasSpace);

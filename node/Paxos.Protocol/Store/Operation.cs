@@ -158,7 +158,7 @@ public sealed record RenewLeaseOperation(long Lease) : Operation;
 public sealed record RevokeLeaseOperation(long Lease) : Operation;
 
 /// <summary>
-/// Reads the remaining time of a lease. It goes through the log, because the replicated clock advances only when a batch is committed.
+/// Reads the remaining time of a lease: as a linearizable read by the leader's clock, or in the log by the time of its batch.
 /// </summary>
 /// <param name="HasKeys">Whether the result contains the lease's keys.</param>
 public sealed record TimeToLiveOperation(long Lease, bool HasKeys) : Operation;

@@ -24,6 +24,12 @@ public sealed record ViewLimits(long ViewBytes, long StoreBytes)
     /// <summary>The keys and changes that a read may visit in the event loop: a tenth of a millisecond.</summary>
     public const int LoopStepsMax = 1_000;
 
+    /// <summary>The keys of a lease that are returned from the event loop: the size of a small response. More are streamed.</summary>
+    public const int LoopLeaseBytesMax = 32 << 10;
+
+    /// <summary>The size of a slice that client nodes ask for.</summary>
+    public const int UsualSliceBytes = 80 << 10;
+
     /// <summary>A store up to this size is hashed in the event loop, in about a millisecond.</summary>
     public const int LoopHashBytesMax = 1 << 20;
 

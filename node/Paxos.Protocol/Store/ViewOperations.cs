@@ -76,6 +76,12 @@ public sealed record Scan(Operation Source, int Field)
 
     /// <summary>The revision that it reads.</summary>
     public long Revision => Source is RangeOperation range ? range.Revision : ((ChangesOperation)Source).From;
+
+    /// <summary>If not 0, the entries are the bare keys of the range that have this lease. Such a scan is alone in its view.</summary>
+    public long Lease { get; init; }
+
+    /// <summary>The read for which its caller needs the permission.</summary>
+    internal Operation Authorized => Lease == 0 ? Source : new TimeToLiveOperation(Lease, HasKeys: true);
 }
 
 /// <summary>What a <see cref="Scan"/> has found.</summary>

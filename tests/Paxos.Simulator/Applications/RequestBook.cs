@@ -1,5 +1,6 @@
 using Paxos.Protocol;
 using Paxos.Protocol.Encoding;
+using Paxos.Protocol.FlowControl;
 using Paxos.Protocol.Messages;
 using Paxos.Protocol.Store;
 using Paxos.Protocol.Store.Codecs;
@@ -37,6 +38,9 @@ internal sealed class RequestBook
 
     /// <summary>Whether renewals, revocations, compactions and deletions have a session of their own.</summary>
     public bool HasUrgentWrites { get; init; }
+
+    /// <summary>Whether writes are weighed, so that they meet lost questions and changing learners.</summary>
+    public bool WeighsWrites { get; init; }
 
     /// <summary>Everything asked so far.</summary>
     public IReadOnlyList<HistoryEntry> Entries => entries;
@@ -83,13 +87,19 @@ internal sealed class RequestBook
         Send(client, waiting, call is null ? entry.Bytes : OperationCodec.Encode(Caller.Wrap(caller, call.First)), kind);
     }
 
-    private void Send(SimulatedProcess client, Waiting waiting, ReadOnlyMemory<byte> operation, RequestKind kind)
+    private void Send(SimulatedProcess client, Waiting waiting, ReadOnlyMemory<byte> operation, RequestKind kind, long visits = 0)
     {
         var request = lastRequests[client.Name] = lastRequests.GetValueOrDefault(client.Name) + 1;
         pending.Add((client.Name, request), waiting);
         var isUrgent = HasUrgentWrites
             && waiting.Entry.Operation is RenewLeaseOperation or RevokeLeaseOperation or CompactOperation or DeleteRangeOperation;
-        client.Tell(Role.Client, new ClientRequest(request, operation, kind, waiting.DeadlineMilliseconds) { IsUrgent = isUrgent });
+        var isWeighed = WeighsWrites && kind == RequestKind.Write && WorkLimits.MayBeHeavy(waiting.Entry.Operation);
+        client.Tell(Role.Client, new ClientRequest(request, operation, kind, waiting.DeadlineMilliseconds)
+        {
+            IsUrgent = isUrgent,
+            Weighable = isWeighed ? waiting.Entry.Operation : null,
+            Visits = visits,
+        });
     }
 
     private void OnReply(string client, ClientResponse reply)
@@ -97,6 +107,12 @@ internal sealed class RequestBook
         if (!pending.Remove((client, reply.RequestId), out var waiting))
         {
             throw new ViolationException("replies", $"{client} answers request {reply.RequestId}, which waits for nothing");
+        }
+
+        if (reply.Kind == ClientResponseKind.Heavy)
+        {
+            Send(world.Find(client)!, waiting, waiting.Entry.Bytes, RequestKind.Write, reply.Visits);
+            return;
         }
 
         var kind = reply.Kind;

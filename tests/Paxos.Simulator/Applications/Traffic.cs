@@ -16,7 +16,13 @@ internal sealed class Traffic
     {
         this.world = world;
         var hasViews = scenario.Has(Feature.Views) || (!scenario.IsMixed && world.HasValueFiles && world.Random.Chance(0.5));
-        Book = new RequestBook(world) { ReadsViews = hasViews, HasUrgentWrites = hasViews, SliceTimes = world.HasValueFiles ? 4 : 1 };
+        Book = new RequestBook(world)
+        {
+            ReadsViews = hasViews,
+            HasUrgentWrites = hasViews,
+            WeighsWrites = hasViews,
+            SliceTimes = world.HasValueFiles ? 4 : 1,
+        };
         var rates = WorkloadRates.Draw(scenario, world.Random) with { OperationsMax = scenario.Options.OperationsMax };
         users = scenario.Has(Feature.Users) ? new Users(world, rates, Book) : null;
         quotas = scenario.Has(Feature.Quotas) ? new QuotaSetter(world, rates, Book) : null;

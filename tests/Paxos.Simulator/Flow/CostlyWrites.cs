@@ -1,168 +1,154 @@
 using Paxos.Protocol.FlowControl;
-using Paxos.Protocol.Messages;
-using Paxos.Protocol.Scheduling;
 using Paxos.Protocol.Store;
-using Paxos.Protocol.Store.Work;
 
 namespace Paxos.Simulator.Flow;
 
 /// <summary>
-/// Hundreds of callers send transactions of 50 ms through the lanes of a few client nodes. Applying takes time and is serial, so whatever
-/// the lanes let through delays everybody (rule S7). Each client node has a learner of its own, and that of the other callers may be the
-/// slowest.
+/// A thousand callers send small requests that take long through a few client nodes. The same requests were cheap while the store was
+/// empty. Applying takes time and is serial, so whatever the nodes let through delays everybody (rule S7). Each client node has a learner
+/// of its own, and that of the other callers may be the slowest.
 /// </summary>
-internal sealed class CostlyWrites(FlowRun run)
+internal sealed class CostlyWrites
 {
-    private const long CostMilliseconds = 50;
-    private const long FloodMilliseconds = 20_000;
+    private const int Callers = 1_000;
+    private const long EmptyMilliseconds = 500;
+    private const long FloodMilliseconds = 12_000;
     private const long GossipMilliseconds = 2_000;
 
-    private readonly RequestLanes[] nodes = [.. Enumerable.Range(0, (int)run.Random.Next(1, 4)).Select(_ => new RequestLanes())];
-    private readonly long roundTrip = run.Random.Next(1, 20);
-    private readonly List<long> putTimes = [];
-    private readonly long slowCostMilliseconds = CostMilliseconds + run.Random.Next(0, 8);
-    private long appliedUntil;
-    private long slowAppliedUntil;
-    private long floodEnd;
-    private long longestRenewal;
-    private long longestLock;
-    private int transactions;
+    private readonly FlowRun run;
+    private readonly CostlyStore store;
+    private readonly CostlyKind kind;
+    private readonly WeighingNode[] nodes;
+    private readonly long roundTrip;
+    private readonly long deadline;
+    private readonly double slowness;
+    private readonly long floodStart;
+    private readonly long floodEnd;
+    private double appliedUntil;
+    private double slowAppliedUntil;
+    private double workMilliseconds;
+    private int locks;
+
+    public CostlyWrites(FlowRun run)
+    {
+        this.run = run;
+        store = new(run, run.Agenda.Now + EmptyMilliseconds);
+        kind = CostlyStore.Kinds[(int)run.Random.Next(0, CostlyStore.Kinds.Count - 1)];
+        roundTrip = run.Random.Next(1, 20);
+        deadline = run.Random.Chance(0.5) ? 10_000 : (2 * roundTrip) + run.Random.Next(20, 500);
+        slowness = 1 + (run.Random.Next(0, 16) / 100.0);
+        var hasLearners = run.Random.Chance(0.5);
+        nodes = new WeighingNode[run.Random.Next(1, 4)];
+        for (var index = 0; index < nodes.Length; index++)
+        {
+            var isSlow = index == 0;
+            nodes[index] = new(run, store, hasLearners, roundTrip, write => Apply(write, isSlow));
+        }
+
+        // Callers that come early are queued with weights that become too low.
+        floodStart = run.Agenda.Now + EmptyMilliseconds + (run.Random.Chance(0.5) ? CostlyStore.FillMilliseconds : run.Random.Next(0, 200));
+        floodEnd = floodStart + FloodMilliseconds;
+    }
 
     public void Run()
     {
-        floodEnd = run.Agenda.Now + FloodMilliseconds;
-        var deadline = run.Random.Chance(0.5) ? 10_000 : run.Random.Next(20, 500);
-        var prefixes = run.Random.Chance(0.5) ? 1 : run.Random.Next(2, 9);
-        for (var caller = 0UL; caller < 256; caller++)
+        var spread = run.Random.Chance(0.5) ? 1 : 1_000;
+        foreach (var node in nodes)
         {
-            var number = caller;
-            run.Agenda.After(run.Random.Next(0, 1_000), () => Flood(number, $"q{number % (ulong)prefixes}/", deadline));
+            node.TickUntil(floodEnd + 2_000);
+            node.Add(NewCostly(caller: 0, onDone: () => { }));
+            run.Agenda.After(floodStart + GossipMilliseconds - run.Agenda.Now, () => node.CostlyNodes = nodes.Length);
         }
 
-        Repeat(() => new(1_000, RequestClass.Bulk, null, 0), time => putTimes.Add(time));
-        Repeat(() => new(1_001, RequestClass.Liveness, null, 0), time => longestRenewal = Math.Max(longestRenewal, time));
-        Repeat(() => new(1_002, RequestClass.Bulk, Enqueue("lock/"), 0), time => longestLock = Math.Max(longestLock, time));
-        run.Agenda.Run(FloodMilliseconds + 2_000);
+        for (var caller = 0UL; caller < Callers; caller++)
+        {
+            var number = caller;
+            run.Agenda.After(floodStart - run.Agenda.Now + run.Random.Next(0, spread), () => Flood(number));
+        }
 
-        var slowPut = putTimes.Order().ElementAt(putTimes.Count * 95 / 100);
+        var puts = Repeat(() => new(Callers, RequestClass.Bulk, new PutOperation(new byte[1], default)));
+        var renewals = Repeat(() => new(Callers + 1, RequestClass.Liveness, new RenewLeaseOperation(1)));
+        var lockings = Repeat(() => new(Callers + 2, RequestClass.Bulk, CostlyStore.LockOf($"lock{++locks}/")));
+        run.Agenda.Run(floodEnd + 2_000 - run.Agenda.Now);
+
         FlowRun.Expect(
-            longestRenewal < 3_000 && slowPut < 500 && longestLock < 5_000,
+            renewals.Max() < 2_000 && Slow(puts) < 500 && Slow(lockings) < 500 && lockings.Max() < 3_000,
             "flow-work",
-            () => $"S7: a renewal took {longestRenewal} ms, a cheap lock {longestLock} ms, and every twentieth put {slowPut} ms.");
+            () => $"S7: beside {this}, a renewal took {renewals.Max()} ms, a lock {lockings.Max()} ms, "
+                + $"every twentieth put {Slow(puts)} ms, and every twentieth lock {Slow(lockings)} ms.");
         FlowRun.Expect(
-            slowAppliedUntil <= run.Agenda.Now && !nodes.Any(lanes => lanes.Waiting.Any()),
+            slowAppliedUntil <= run.Agenda.Now && nodes.All(node => node.IsIdle),
             "flow-work",
-            () => $"S7: 2 s after the load, {slowAppliedUntil - run.Agenda.Now} ms of work remain.");
+            () => $"S7: 2 s after {this}, writes wait, or {slowAppliedUntil - run.Agenda.Now:0} ms of work remain.");
+
+        // A heavy write is weighed and committed before the next one leaves, so two round trips may pass without work.
+        var expected = FloodMilliseconds * kind.Milliseconds / (kind.Milliseconds + (2 * roundTrip));
         FlowRun.Expect(
-            transactions * CostMilliseconds >= FloodMilliseconds / 2,
+            workMilliseconds >= expected / 2,
             "flow-progress",
-            () => $"only {transactions} costly transactions were applied, so the learner was idle while they waited.");
+            () => $"only {workMilliseconds:0} ms were spent on {this}, so the learner was idle while callers waited.");
     }
 
-    private static RangeWrite? Enqueue(string prefix)
+    public override string ToString() =>
+        $"{kind.Name} ({nodes.Length} nodes, {(nodes[0].LocalStore is null ? "apart" : "combined")}, round trip {roundTrip} ms, "
+        + $"deadline {deadline} ms)";
+
+    private static long Slow(List<long> times) => times.Order().ElementAt(times.Count * 95 / 100);
+
+    private FlowWrite NewCostly(ulong caller, Action onDone)
     {
-        var range = KeyRange.OfPrefix(System.Text.Encoding.UTF8.GetBytes(prefix));
-        return RangeWrite.Of(new TransactionOperation([], [new RangeOperation(range.From, range.RangeEnd, 1, 0, 0)], []));
+        var requestClass = kind.Operation is RevokeLeaseOperation ? RequestClass.Liveness : RequestClass.Bulk;
+        return new(caller, requestClass, kind.Operation, kind.Milliseconds) { OnDone = onDone };
     }
 
     // A caller that gives up leaves the queue, and tries again.
-    private void Flood(ulong caller, string prefix, long deadline)
+    private void Flood(ulong caller)
     {
         if (run.Agenda.Now >= floodEnd)
         {
             return;
         }
 
-        var write = new Write(caller, RequestClass.Bulk, Enqueue(prefix), CostMilliseconds);
-        var isOver = false;
-        Add(nodes[caller % (ulong)nodes.Length], write, End);
+        FlowWrite write = null!;
+        write = NewCostly(caller, End);
+        nodes[caller % (ulong)nodes.Length].Add(write);
         run.Agenda.After(Math.Min(deadline, floodEnd - run.Agenda.Now), End);
 
         void End()
         {
-            if (!isOver)
+            if (!write.IsAbandoned)
             {
-                isOver = true;
+                write.IsAbandoned = true;
                 RequestLanes.TryWithdraw(write);
-                run.Agenda.After(run.Random.Next(1, 500), () => Flood(caller, prefix, deadline));
+                run.Agenda.After(run.Random.Next(1, 2_000), () => Flood(caller));
             }
         }
     }
 
-    private void Repeat(Func<Write> create, Action<long> record)
+    // Returns the list that receives the latencies.
+    private List<long> Repeat(Func<FlowWrite> create, List<long>? times = null)
     {
+        times ??= [];
         var start = run.Agenda.Now;
-        Add(nodes[0], create(), () =>
+        var write = create();
+        write.OnDone = () =>
         {
-            record(run.Agenda.Now - start);
+            times.Add(run.Agenda.Now - start);
             if (run.Agenda.Now < floodEnd)
             {
-                run.Agenda.After(50, () => Repeat(create, record));
+                run.Agenda.After(50, () => Repeat(create, times));
             }
-        });
+        };
+        nodes[0].Add(write);
+        return times;
     }
 
-    private void Add(RequestLanes lanes, Write write, Action onDone)
+    private long Apply(FlowWrite write, bool isSlow)
     {
-        write.OnDone = onDone;
-        write.Since = run.Now;
-        if (lanes.Add(write, RequestKind.Write, write.Class, isAlone: true, isNodeFull: false) == Arrival.Sent)
-        {
-            Send(lanes, write);
-        }
-    }
-
-    private void Send(RequestLanes lanes, Write write)
-    {
-        var isCostly = write.Milliseconds > 0;
-        appliedUntil = Math.Max(appliedUntil, run.Agenda.Now + roundTrip) + write.Milliseconds;
-        slowAppliedUntil = Math.Max(slowAppliedUntil, run.Agenda.Now + roundTrip) + (isCostly ? slowCostMilliseconds : 0);
-        transactions += isCostly ? 1 : 0;
-        run.Agenda.After((lanes == nodes[0] ? slowAppliedUntil : appliedUntil) - run.Agenda.Now, () => Finish(lanes, write));
-    }
-
-    private void Finish(RequestLanes lanes, Write write)
-    {
-        write.RangeWrite?.Visits = write.Milliseconds * WorkBudget.UsualVisits;
-        RequestLanes.Finish(write, isDone: true, run.Now);
-        var hasGossiped = run.Agenda.Now >= floodEnd - FloodMilliseconds + GossipMilliseconds;
-        if (RequestLanes.PauseAfter(write, hasGossiped ? nodes.Length : 0, run.Now) is { } pause)
-        {
-            run.Agenda.After((long)pause.TotalMilliseconds, () =>
-            {
-                write.Lane!.IsPaused = false;
-                SendDue(lanes, write.Lane);
-            });
-        }
-
-        SendDue(lanes, write.Lane!);
-        write.OnDone!();
-    }
-
-    private void SendDue(RequestLanes lanes, Lane lane)
-    {
-        while (RequestLanes.TakeDue(lane, run.Now) is Write next)
-        {
-            Send(lanes, next);
-        }
-    }
-
-    private sealed record Write(ulong Caller, RequestClass Class, RangeWrite? RangeWrite, long Milliseconds) : ILaneRequest
-    {
-        public FlowId Flow => new("", Caller);
-
-        public long Bytes => 200;
-
-        public Lane? Lane { get; set; }
-
-        public FairQueue<ILaneRequest>.Place? Place { get; set; }
-
-        public TimeSpan Since { get; set; }
-
-        public TimeSpan? Queued { get; set; }
-
-        public Action? OnDone { get; set; }
-
-        RangeWrite? ILaneRequest.RangeWrite => RangeWrite;
+        var work = write.Milliseconds * store.Filled;
+        workMilliseconds += work;
+        appliedUntil = Math.Max(appliedUntil, run.Agenda.Now + roundTrip) + work;
+        slowAppliedUntil = Math.Max(slowAppliedUntil, run.Agenda.Now + roundTrip) + (slowness * work);
+        return (long)(isSlow ? slowAppliedUntil : appliedUntil) - run.Agenda.Now;
     }
 }

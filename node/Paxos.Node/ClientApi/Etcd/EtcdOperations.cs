@@ -52,15 +52,19 @@ internal static class EtcdOperations
     public static RequestKind KindOf(TxnRequest request)
     {
         var operations = request.Success.Concat(request.Failure).ToList();
-        if (operations.Any(operation => operation.RequestRange is null))
+        if (!operations.All(OnlyReads))
         {
             return RequestKind.Write;
         }
 
-        return operations.All(operation => operation.RequestRange.Serializable)
+        // In etcd a nested transaction is always linearizable.
+        return operations.All(operation => operation.RequestRange is { Serializable: true })
             ? RequestKind.SerializableRead
             : RequestKind.LinearizableRead;
     }
+
+    private static bool OnlyReads(RequestOp request) =>
+        request.RequestTxn is { } nested ? nested.Success.Concat(nested.Failure).All(OnlyReads) : request.RequestRange is not null;
 
     private static Operation ToOperation(RequestOp request) => request.RequestCase switch
     {

@@ -27,6 +27,10 @@ internal static class RequestRules
         _ => Remedies.None,
     };
 
+    /// <summary>Whether a read must go through the log, because the learner or the leader runs version 0.8.</summary>
+    public static bool NeedsLog(Operation operation, RequestKind kind, OperationResult result) =>
+        kind != RequestKind.Write && operation is TimeToLiveOperation && result is FailedResult { Error: StoreError.Malformed };
+
     /// <summary>Whether it is a login or a check of the caller that must work without a quorum.</summary>
     public static bool IsAccessCheck(Operation operation, RequestKind kind) => kind == RequestKind.SerializableRead
         && Caller.Unwrap(operation).Inner is SecretsOperation or AuthorizeOperation { Right: not Right.Read };

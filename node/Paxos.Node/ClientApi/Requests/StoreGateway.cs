@@ -105,6 +105,12 @@ internal class StoreGateway(RequestStages stages, INodeStatusSource status, Time
             var result = stages.Caller.TryAttach(credentials, operation) is { } withCaller
                 ? Receive(credentials, withCaller, await SendAsync(credentials, withCaller, kind, tried, left, cancellationToken))
                 : credentials.Refusal;
+            if (RequestRules.NeedsLog(operation, kind, result))
+            {
+                kind = RequestKind.Write;
+                continue;
+            }
+
             var remedy = RequestRules.FindRemedy(result, tried);
             if (remedy == Remedies.None)
             {

@@ -1,4 +1,3 @@
-using Paxos.Protocol.FlowControl;
 using Paxos.Protocol.Gossip;
 
 namespace Paxos.Node.FlowControl.Scheduling;
@@ -20,10 +19,10 @@ internal sealed class CostlyCallers(TimeProvider timeProvider)
     /// <summary>How many client nodes have lately had one, by their gossip.</summary>
     public int NodeCount { get; private set; }
 
-    /// <summary>Takes note of a request that has finished.</summary>
-    public void Observe(Requester requester, long visits, TimeSpan latency, bool othersWait)
+    /// <summary>Takes note of a costly write that has finished.</summary>
+    public void Observe(Requester requester, TimeSpan latency, bool othersWait)
     {
-        if (visits >= WorkLimits.CostlyVisits && (othersWait || latency >= FeltLatency))
+        if (othersWait || latency >= FeltLatency)
         {
             last = new(requester, timeProvider.GetTimestamp());
         }

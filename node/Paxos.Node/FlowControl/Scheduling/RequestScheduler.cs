@@ -36,6 +36,8 @@ internal sealed class ScheduledRequest(ClientRequest request, Requester requeste
 
     public long Visits => Request.Visits;
 
+    public bool HasHadTurn { get; init; }
+
     /// <summary>Deducts the time in the queue from the deadline of a request that is about to be sent.</summary>
     public void AdjustDeadline()
     {
@@ -132,7 +134,6 @@ internal sealed class RequestScheduler(TimeProvider timeProvider)
         lock (gate)
         {
             connection?.Requests -= 1;
-            CostlyCallers.Observe(request.Requester, visits, now - request.Since, othersWait: lane.Waiting.Count > 0);
             RequestLanes.Finish(request, isDone, now, visits);
             if (isDone)
             {
@@ -149,6 +150,11 @@ internal sealed class RequestScheduler(TimeProvider timeProvider)
             }
 
             pause = RequestLanes.PauseAfter(request, visits, CostlyCallers.NodeCount, now);
+            if (lane.Pacer is { WasCostly: true })
+            {
+                CostlyCallers.Observe(request.Requester, now - request.Since, othersWait: lane.Waiting.Count > 0);
+            }
+
             return TakeDue(lane, now);
         }
     }

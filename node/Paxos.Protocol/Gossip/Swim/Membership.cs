@@ -242,6 +242,9 @@ public sealed class Membership
     /// <summary>Whether a member's program is older than the cluster version.</summary>
     internal bool IsOutdated(string name) => table.Find(name)?.Program < (ClusterVersion ?? Encoding.ClusterVersion.Initial);
 
+    /// <summary>Whether a member is known, and its program is not that version or an older one.</summary>
+    internal bool RunsProgramAfter(string name, ClusterVersion version) => table.Find(name) is { } peer && !(peer.Program <= version);
+
     /// <summary>Sends a member an extra ping at the next tick, to measure the round trip.</summary>
     internal void RequestPing(string name) => prober.RequestPing(name);
 

@@ -74,7 +74,8 @@ internal enum ViewOperationKind : byte
     Versions = 7,
     RetainedChanges = 8,
     LeaseSurvey = 9,
-    Weigh = 10,
+    Weigh = 11,
+    OpenLeaseView = 12,
 }
 
 /// <summary>The byte after <see cref="OperationKind.Replica"/>.</summary>

@@ -34,5 +34,5 @@ internal enum ResultKind : byte
 
     /// <summary>The cluster version, and then a replica's result with numbered fields.</summary>
     ReplicaAtVersion = 29,
-    Weights = 30,
+    Weights = 31,
 }

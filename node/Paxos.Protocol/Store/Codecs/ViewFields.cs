@@ -27,6 +27,9 @@ internal static class ViewFields
         // A read that opens a view only if it is slow or its result exceeds BytesMax.
         BoundedReadOperation it => OperationCodec.Encode(
             it.Read, writer.Kind(ViewOperationKind.BoundedRead).Varint((ulong)it.BytesMax).Varint((ulong)it.SliceBytes)),
+        OpenViewOperation { Scans: [{ Lease: not 0 } scan] } it => OperationCodec.Encode(
+            scan.Source,
+            writer.Kind(ViewOperationKind.OpenLeaseView).Varint((ulong)it.SliceBytes).SignedVarint(scan.Lease).Byte((byte)scan.Field)),
         // A scan is one range or event list to stream. Field is its protobuf field number in etcd's response.
         OpenViewOperation it => writer.Kind(ViewOperationKind.OpenView).Varint((ulong)it.SliceBytes)
             .List(it.Scans, static (writer, scan) => OperationCodec.Encode(scan.Source, writer).Byte((byte)scan.Field)),
@@ -77,8 +80,10 @@ internal static class ViewFields
                     readInner(ref reader) as ChangesOperation ?? throw new EncodingException("Only changes are retained."));
             case ViewOperationKind.Weigh:
                 return new WeighOperation(reader.List(static (ref reader) => reader.Bytes()));
+            case ViewOperationKind.OpenLeaseView:
+                return ReadOpenLeaseView(ref reader, readInner);
             case var kind:
-                throw new UnsupportedFormatException($"The kind of a view's operation must be 1 to 10. It is {kind:D}.");
+                throw new UnsupportedFormatException($"The kind of a view's operation must be 1 to 12. It is {kind:D}.");
         }
     }
 
@@ -100,6 +105,16 @@ internal static class ViewFields
     {
         var sliceBytes = reader.NonNegativeInt();
         return new OpenViewOperation(reader.List((ref reader) => new Scan(readInner(ref reader), reader.Byte())), sliceBytes);
+    }
+
+    private static OpenViewOperation ReadOpenLeaseView(ref ByteReader reader, ItemReader<Operation> readInner)
+    {
+        var sliceBytes = reader.NonNegativeInt();
+        var lease = reader.SignedVarint();
+        var field = reader.Byte();
+        return lease != 0 && readInner(ref reader) is RangeOperation range
+            ? new OpenViewOperation([new Scan(range, field) { Lease = lease }], sliceBytes)
+            : throw new EncodingException("The view of a lease needs the lease's id and a range.");
     }
 
     private static int NonNegativeInt(this ref ByteReader reader) => reader.Varint() is var number && number <= int.MaxValue

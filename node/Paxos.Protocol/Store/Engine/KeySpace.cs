@@ -77,6 +77,9 @@ internal sealed class KeySpace(LeaseTable leases, VersionArena arena)
     /// <summary>The progress of the sweep after the last compaction; null when it is complete.</summary>
     public SweepPosition? Sweep { get; private set; }
 
+    /// <summary>Whether an operation is paused between its first change and its last.</summary>
+    public bool IsPartlyChanged => Shown is not null;
+
     private ShownState? Shown => before is not null && Budget.IsPaused ? before : null;
 
     /// <summary>The accounted size of a live key with one version.</summary>

@@ -78,6 +78,8 @@ public sealed partial class KeyValueStore
 
     internal CurrentSizes Sizes { get; }
 
+    internal LeaseOperations Leasing => leasing;
+
     /// <summary>The budget of the writer. Each read in the event loop gets one of the same size.</summary>
     internal WorkBudget Budget => keys.Budget;
 

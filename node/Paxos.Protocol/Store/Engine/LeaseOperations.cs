@@ -45,9 +45,7 @@ internal sealed class LeaseOperations(KeyValueStore store, KeySpace keys, LeaseT
             return new TimeToLiveResult(store.Revision, query.Lease, -1, 0, []);
         }
 
-        var secondsLeft = store.Replica.Rules.AcceptsWrites
-            ? Math.Max(lease.EndsAt - store.ClusterTime, 0) / 1_000
-            : lease.TimeToLiveSeconds;
+        var secondsLeft = FindSecondsLeft(lease, store.ClusterTime);
         var attachedKeys = new List<ReadOnlyMemory<byte>>();
         var bytesLeft = query.HasKeys ? StoreLimits.WriteResponseBytesMax : 0;
         foreach (var key in leases.KeysOf(lease.Id))
@@ -64,6 +62,25 @@ internal sealed class LeaseOperations(KeyValueStore store, KeySpace keys, LeaseT
 
         return new TimeToLiveResult(store.Revision, lease.Id, secondsLeft, lease.TimeToLiveSeconds, attachedKeys);
     }
+
+    /// <summary>Reads a time to live outside the log, in one step.</summary>
+    /// <param name="leaderTime">The leader's clock, which may be ahead of the store's time.</param>
+    /// <returns>The result. If it is not whole, it has only the first and the last key.</returns>
+    public (TimeToLiveResult Result, bool IsWhole) ReadAt(TimeToLiveOperation query, long leaderTime)
+    {
+        var lease = leases.Find(query.Lease);
+        var secondsLeft = lease is { } found ? FindSecondsLeft(found, Math.Max(leaderTime, store.ClusterTime)) : -1;
+        var attached = query.HasKeys ? leases.KeysOf(query.Lease) : null;
+        var isWhole = attached is null
+            || (attached.Count <= ViewLimits.LoopStepsMax && attached.Sum(key => (long)key.Length) <= ViewLimits.LoopLeaseBytesMax);
+        IEnumerable<ReadOnlyMemory<byte>> listed = isWhole ? attached?.AsEnumerable() ?? [] : [attached!.Min, attached.Max];
+        ReadOnlyMemory<byte>[] copies = [.. listed.Select(key => key.ToArray())];
+        return (new(store.Revision, query.Lease, secondsLeft, lease?.TimeToLiveSeconds ?? 0, copies), isWhole);
+    }
+
+    // On a replica no lease runs out.
+    private long FindSecondsLeft(Lease lease, long time) =>
+        store.Replica.Rules.AcceptsWrites ? Math.Max(lease.EndsAt - time, 0) / 1_000 : lease.TimeToLiveSeconds;
 
     // The keys are deleted in the order of their bytes, all at one revision.
     private async Resumable<OperationResult> End(Lease lease)

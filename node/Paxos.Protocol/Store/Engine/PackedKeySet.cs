@@ -25,6 +25,9 @@ internal sealed class PackedKeySet : IEnumerable<ReadOnlyMemory<byte>>
     /// <summary>The lowest key; empty if there is none.</summary>
     public ReadOnlyMemory<byte> Min => blocks.Min?.First ?? default;
 
+    /// <summary>The highest key; empty if there is none.</summary>
+    public ReadOnlyMemory<byte> Max => blocks.Max?.Last ?? default;
+
     public void Add(ReadOnlyMemory<byte> key)
     {
         var block = Count == 0 ? new Block() : blocks[IndexFor(key)];
@@ -106,6 +109,20 @@ internal sealed class PackedKeySet : IEnumerable<ReadOnlyMemory<byte>>
         public int Length { get; private set; }
 
         public ReadOnlyMemory<byte> First => Length == 0 ? sought : KeyAt(0);
+
+        public ReadOnlyMemory<byte> Last
+        {
+            get
+            {
+                var offset = 0;
+                while (After(offset) < Length)
+                {
+                    offset = After(offset);
+                }
+
+                return KeyAt(offset);
+            }
+        }
 
         public ReadOnlyMemory<byte> KeyAt(int offset) => bytes.AsMemory((offset + LengthBytes)..After(offset));
 

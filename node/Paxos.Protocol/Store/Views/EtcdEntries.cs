@@ -20,12 +20,24 @@ internal static class EtcdEntries
 {
     private const int LengthDelimited = 2;
 
-    public static int SizeOf(in ScanEntry entry, bool isEvent) =>
-        FieldSize(isEvent ? EventSize(entry) : KeyValueSize(entry.Key.Length, entry.Version));
-
-    public static void Write(ref SliceWriter writer, int field, in ScanEntry entry, bool isEvent)
+    public static int SizeOf(Scan scan, in ScanEntry entry) => FieldSize(scan switch
     {
-        if (!isEvent)
+        { Lease: not 0 } => entry.Key.Length,
+        { Source: ChangesOperation } => EventSize(entry),
+        _ => KeyValueSize(entry.Key.Length, entry.Version),
+    });
+
+    public static void Write(ref SliceWriter writer, Scan scan, in ScanEntry entry)
+    {
+        var field = scan.Field;
+        if (scan.Lease != 0)
+        {
+            writer.WriteField((field << 3) | LengthDelimited, entry.Key.Length);
+            writer.Write(entry.Key.Span);
+            return;
+        }
+
+        if (scan.Source is not ChangesOperation)
         {
             WriteKeyValue(ref writer, field, entry.Key.Span, entry.Version);
             return;

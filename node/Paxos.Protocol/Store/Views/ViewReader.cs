@@ -26,7 +26,7 @@ public sealed class ViewReader
     {
         this.scans = [.. scans.Select(pair => pair.Scan)];
         this.sliceBytes = sliceBytes;
-        readers = [.. scans.Select(pair => ScanReader.Create(pair.View, pair.Scan))];
+        readers = [.. scans.Select(pair => CreateReader(pair.View, pair.Scan))];
         SortBytes = readers.Sum(reader => reader.Bytes);
         measuringPass = MeasureStepwise().GetEnumerator();
     }
@@ -70,6 +70,10 @@ public sealed class ViewReader
         return encoded;
     }
 
+    private static ScanReader CreateReader(StoreView view, Scan scan) => scan is { Lease: not 0, Source: RangeOperation range }
+        ? new LeaseScanReader(view, range, scan.Lease)
+        : ScanReader.Create(view, scan);
+
     private void Write(ref SliceWriter writer, int scan, long cursor, long endPosition)
     {
         if (writer.Position >= endPosition)
@@ -77,13 +81,11 @@ public sealed class ViewReader
             return;
         }
 
-        var field = scans[scan].Field;
-        var isEvent = scans[scan].Source is ChangesOperation;
         foreach (var entry in readers[scan].From(cursor))
         {
             if (!entry.IsEmpty)
             {
-                EtcdEntries.Write(ref writer, field, entry, isEvent);
+                EtcdEntries.Write(ref writer, scans[scan], entry);
                 if (writer.Position >= endPosition)
                 {
                     return;
@@ -114,14 +116,13 @@ public sealed class ViewReader
         {
             var scanStart = offset;
             var firstCursor = 0L;
-            var isEvent = scans[scan].Source is ChangesOperation;
             foreach (var entry in readers[scan].Walk())
             {
                 if (!entry.IsEmpty)
                 {
                     CheckReadable(entry, isFirst: offset == 0);
                     firstCursor = offset == scanStart ? entry.Cursor : firstCursor;
-                    var end = offset + EtcdEntries.SizeOf(entry, isEvent);
+                    var end = offset + EtcdEntries.SizeOf(scans[scan], entry);
                     while ((long)sliceStarts.Count * sliceBytes < end)
                     {
                         sliceStarts.Add(new SliceStart(scan, entry.Cursor, offset));

@@ -97,6 +97,31 @@ public sealed class ViewTable(ViewLimits limits, Prng random)
         return (null, ViewWork.InSteps(query, view, budget => view.Hash(hash.Revision, budget)));
     }
 
+    /// <summary>Serves a lease's time to live. If the lease has many keys, it opens a view of them.</summary>
+    /// <param name="leaderTime">The leader's clock, at or after the arrival of the query.</param>
+    public (OperationResult? Result, ViewWork? Work) Serve(
+        KeyValueStore store, ViewQuery query, Caller? caller, TimeToLiveOperation read, long leaderTime, Instant now)
+    {
+        if (store.FindRefusal(caller, read) is { } refusal)
+        {
+            return (refusal, null);
+        }
+
+        var (result, isWhole) = store.Leasing.ReadAt(read, leaderTime);
+        if (isWhole)
+        {
+            return (result, null);
+        }
+
+        if (queriesInFlight.Count >= ViewLimits.WorkMax || !queriesInFlight.Add(query))
+        {
+            return default;
+        }
+
+        views.AttachStore(store, now);
+        return Open(query, store.Snapshot(), new([LeaseScanReader.ScanOf(result)], ViewLimits.UsualSliceBytes), result, now);
+    }
+
     /// <summary>Records that work has ended.</summary>
     public void OnDone(ViewWorkDone done)
     {
@@ -229,7 +254,7 @@ public sealed class ViewTable(ViewLimits limits, Prng random)
     private (OperationResult?, ViewWork?) OpenScans(
         KeyValueStore store, ViewQuery query, Caller? caller, OpenViewOperation open, Instant now)
     {
-        if ((OperationRules.Check(open) ?? open.Scans.Select(scan => store.FindRefusal(caller, scan.Source)).FirstOrDefault(IsFailure))
+        if ((OperationRules.Check(open) ?? open.Scans.Select(scan => store.FindRefusal(caller, scan.Authorized)).FirstOrDefault(IsFailure))
             is { } refusal)
         {
             return (refusal, null);

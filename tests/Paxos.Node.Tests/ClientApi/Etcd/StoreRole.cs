@@ -45,9 +45,10 @@ internal sealed class StoreRole
 
         store.PassTime(ClusterTime);
         views.Tick(store, default);
-        if (Caller.Unwrap(operation) is (var caller, ViewOperation viewed))
+        if (Caller.Unwrap(operation) is (var caller, var read)
+            && (read is ViewOperation || (read is TimeToLiveOperation && request.Kind != RequestKind.Write)))
         {
-            return [Serve(request, caller, viewed)];
+            return [Serve(request, caller, read)];
         }
 
         switch (request.Kind)
@@ -69,10 +70,13 @@ internal sealed class StoreRole
     /// <summary>As when another learner takes over.</summary>
     public void LoseViews() => views = new ViewTable(ViewLimits.Default, new Prng((ulong)SlicesRead + 2));
 
-    private ClientResponse Serve(ClientRequest request, Caller? caller, ViewOperation operation)
+    private ClientResponse Serve(ClientRequest request, Caller? caller, Operation operation)
     {
         SlicesRead += operation is ReadSliceOperation ? 1 : 0;
-        var (result, work) = views.Serve(store, new ViewQuery(default, request.RequestId), caller, operation, default);
+        var query = new ViewQuery(default, request.RequestId);
+        var (result, work) = operation is TimeToLiveOperation read
+            ? views.Serve(store, query, caller, read, ClusterTime, default)
+            : views.Serve(store, query, caller, (ViewOperation)operation, default);
         if (work?.Run() is not { } done)
         {
             return Answer(request, result!);

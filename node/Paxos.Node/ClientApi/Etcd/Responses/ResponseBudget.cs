@@ -24,7 +24,7 @@ internal sealed class ResponseBudget(MemoryShares shares, TimeProvider timeProvi
     /// The size of a slice, one chunk of a streamed response. It stays below the 85,000 bytes of the large object heap, which only full
     /// collections free.
     /// </summary>
-    public const int SliceBytes = 80 << 10;
+    public const int SliceBytes = ViewLimits.UsualSliceBytes;
 
     /// <summary>
     /// The maximum size of keys and values in a response that needs no reservation; about the web server's cost of any call.
@@ -113,6 +113,14 @@ internal sealed class ResponseBudget(MemoryShares shares, TimeProvider timeProvi
         var estimate = await ResponseSizes.EstimateAsync(
             operation, store, Credentials.Of(http), store.DeadlineOf(context), context.CancellationToken);
         var size = Math.Clamp(estimate ?? bytesMax, SmallResponseBytesMax, bytesMax);
+        return await ReserveBufferedAsync(size, store, context);
+    }
+
+    /// <summary>The same for a response of at most <paramref name="size"/> bytes.</summary>
+    public async Task<ResponsePool.Grant> ReserveBufferedAsync(long size, StoreGateway store, ServerCallContext context)
+    {
+        var http = HttpCallContext.RequestOf(context);
+        var connection = CallerConnection.Of(http).Number;
         using var waiting = CallTrace.Of(http)?.Measure(CallWait.Admission);
         return await buffered.TakeAsync(new(connection, size, BufferedCopies * size), store.DeadlineOf(context), context.CancellationToken)
             ?? throw RequestBudget.Refusal(ShortageMessage);
@@ -120,9 +128,11 @@ internal sealed class ResponseBudget(MemoryShares shares, TimeProvider timeProvi
 
     /// <summary>Resizes a reservation to the actual result, and marks it as waiting for the caller.</summary>
     /// <returns>Whether it fits into one connection's share.</returns>
-    public bool Settle(ResponsePool.Grant grant, OperationResult result)
+    public bool Settle(ResponsePool.Grant grant, OperationResult result) => Settle(grant, ResponseSizes.BytesOf(result));
+
+    /// <summary>The same for a result of <paramref name="size"/> bytes.</summary>
+    public bool Settle(ResponsePool.Grant grant, long size)
     {
-        var size = ResponseSizes.BytesOf(result);
         grant.Resize(size, BufferedCopies * size);
         grant.SetWaiting(forCaller: true);
         return BufferedCopies * size <= buffered.ConnectionBytesMax;

@@ -20,16 +20,14 @@ internal sealed record ResponseLayout(IReadOnlyList<ReadOnlyMemory<byte>> Pieces
     /// <summary>The placeholder: a random key, so that it cannot collide with stored data.</summary>
     public static KeyValue Marker { get; } = new(RandomNumberGenerator.GetBytes(24), default, 0, 0, 0);
 
-    /// <param name="marker">The element that holds <see cref="Marker"/>.</param>
-    public static ResponseLayout ForJson(IMessage response, IMessage marker) =>
-        new([.. JsonMessages.Format(response).Split(JsonMessages.Format(marker)).Select(text => Encoding.UTF8.GetBytes(text))]);
+    public static ResponseLayout ForJson(IMessage response, EntryFormat entries) =>
+        new([.. JsonMessages.Format(response).Split(entries.ToJson(entries.Marker.Memory)).Select(text => Encoding.UTF8.GetBytes(text))]);
 
-    /// <param name="marker">The element that holds <see cref="Marker"/>.</param>
     /// <param name="lengths">For each marker, the encoded length of the entries that will replace it.</param>
-    public static ResponseLayout ForProtobuf(IMessage response, IMessage marker, IEnumerable<long> lengths)
+    public static ResponseLayout ForProtobuf(IMessage response, EntryFormat entries, IEnumerable<long> lengths)
     {
         var parts = new List<ReadOnlyMemory<byte>?>();
-        SplitMessage(response.ToByteArray(), marker.ToByteArray(), new Queue<long>(lengths), parts);
+        SplitMessage(response.ToByteArray(), entries.Marker.ToByteArray(), new Queue<long>(lengths), parts);
         var pieces = new List<ReadOnlyMemory<byte>>();
         var piece = new List<ReadOnlyMemory<byte>>();
         foreach (var part in parts.Append(null))

@@ -59,10 +59,14 @@ internal sealed class ResponseWriter(ServerCallContext context, SlowCallers slow
     /// <summary>Writes a response, replacing each marker with the streamed entries of one scan.</summary>
     /// <param name="lengths">For each marker, the encoded length of the entries that replace it.</param>
     /// <exception cref="RpcException">The response is too long, its entries cannot be read, or the caller is too slow.</exception>
-    public async Task WriteAsync(IMessage response, IMessage marker, StreamedResponse? stream, IReadOnlyList<long> lengths)
+    public Task WriteAsync(IMessage response, IMessage marker, StreamedResponse? stream, IReadOnlyList<long> lengths) =>
+        WriteAsync(response, EntryFormat.Of(marker), stream, lengths);
+
+    /// <summary>The same for entries of any type.</summary>
+    public async Task WriteAsync(IMessage response, EntryFormat format, StreamedResponse? stream, IReadOnlyList<long> lengths)
     {
         var isGrpc = IsGrpc(http);
-        var pieces = (isGrpc ? ResponseLayout.ForProtobuf(response, marker, lengths) : ResponseLayout.ForJson(response, marker)).Pieces;
+        var pieces = (isGrpc ? ResponseLayout.ForProtobuf(response, format, lengths) : ResponseLayout.ForJson(response, format)).Pieces;
         if (isGrpc)
         {
             await BeginMessageAsync(pieces.Sum(piece => (long)piece.Length) + lengths.Sum());
@@ -73,7 +77,7 @@ internal sealed class ResponseWriter(ServerCallContext context, SlowCallers slow
             frame.LineBytes = pieces.Sum(piece => (long)piece.Length);
             foreach (var length in lengths)
             {
-                await foreach (var json in ReadJsonAsync(stream!, length, marker.Descriptor.Parser))
+                await foreach (var json in ReadJsonAsync(stream!, length, format))
                 {
                     frame.LineBytes += json.Length;
                 }
@@ -85,7 +89,7 @@ internal sealed class ResponseWriter(ServerCallContext context, SlowCallers slow
         await WriteAsync(pieces[0]);
         for (var index = 0; index < lengths.Count; index++)
         {
-            await (isGrpc ? CopyAsync(stream!, lengths[index]) : WriteJsonAsync(stream!, lengths[index], marker.Descriptor.Parser));
+            await (isGrpc ? CopyAsync(stream!, lengths[index]) : WriteJsonAsync(stream!, lengths[index], format));
             await WriteAsync(pieces[index + 1]);
         }
 
@@ -112,9 +116,8 @@ internal sealed class ResponseWriter(ServerCallContext context, SlowCallers slow
         await FlushAsync();
     }
 
-    private static IAsyncEnumerable<byte[]> ReadJsonAsync(StreamedResponse stream, long length, MessageParser parser) =>
-        stream.ReadEntriesAsync(length).Select((entry, index) =>
-            Encoding.UTF8.GetBytes((index > 0 ? "," : "") + JsonMessages.Format(parser.ParseFrom(entry.Span))));
+    private static IAsyncEnumerable<byte[]> ReadJsonAsync(StreamedResponse stream, long length, EntryFormat format) =>
+        stream.ReadEntriesAsync(length).Select((entry, index) => Encoding.UTF8.GetBytes((index > 0 ? "," : "") + format.ToJson(entry)));
 
     private static void Copy(ReadOnlySpan<byte> bytes, PipeWriter writer)
     {
@@ -151,9 +154,9 @@ internal sealed class ResponseWriter(ServerCallContext context, SlowCallers slow
         }
     }
 
-    private async Task WriteJsonAsync(StreamedResponse stream, long length, MessageParser parser)
+    private async Task WriteJsonAsync(StreamedResponse stream, long length, EntryFormat format)
     {
-        await foreach (var json in ReadJsonAsync(stream, length, parser))
+        await foreach (var json in ReadJsonAsync(stream, length, format))
         {
             await WriteAsync(json);
         }

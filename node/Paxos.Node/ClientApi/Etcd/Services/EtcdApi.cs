@@ -40,6 +40,7 @@ internal static class EtcdApi
         services.AddSingleton<SlowCallers>();
         services.AddSingleton<ViewOpener>();
         services.AddSingleton<KvResponder>();
+        services.AddSingleton<LeaseResponder>();
         services.AddSingleton<KvService>();
         services.AddSingleton<WatchService>();
         services.AddSingleton<LeaseService>();

@@ -1,4 +1,5 @@
 using Grpc.Core;
+using Paxos.Node.ClientApi.Etcd.Responses;
 using Paxos.Node.ClientApi.Users;
 using Paxos.Node.Disk.Linux;
 using Paxos.Node.Network.Connections;
@@ -10,7 +11,8 @@ using Paxos.Protocol.Store;
 namespace Paxos.Node.ClientApi.Etcd.Services;
 
 /// <summary>etcd's Lease service.</summary>
-internal sealed class LeaseService(EtcdStore store, LeaderRequirement leaders, CallerLimits limits) : Protos.Etcd.Lease.LeaseBase
+internal sealed class LeaseService(EtcdStore store, LeaseResponder responder, LeaderRequirement leaders, CallerLimits limits)
+    : Protos.Etcd.Lease.LeaseBase
 {
     /// <summary>A random id of 63 bits, never 0. It is almost certainly unused; otherwise the store refuses the lease.</summary>
     public static long CreateId() => (long)(RandomSeeds.Next() >> 1) | 1;
@@ -43,28 +45,11 @@ internal sealed class LeaseService(EtcdStore store, LeaderRequirement leaders, C
             endsWithConnection: context is not HttpCallContext { IsJson: true });
     }
 
-    public override async Task<LeaseTimeToLiveResponse> LeaseTimeToLive(LeaseTimeToLiveRequest request, ServerCallContext context)
-    {
-        var result = await store.RunAsync<TimeToLiveResult>(
-            new TimeToLiveOperation(request.ID, request.Keys), RequestKind.Write, $"lease {request.ID:x}", context);
-        var response = new LeaseTimeToLiveResponse
-        {
-            Header = store.HeaderAt(result.Revision),
-            ID = request.ID,
-            TTL = result.RemainingSeconds,
-            GrantedTTL = result.GrantedSeconds,
-        };
-        response.Keys.AddRange(result.Keys.Select(key => Google.Protobuf.UnsafeByteOperations.UnsafeWrap(key)));
-        return response;
-    }
+    public override Task<LeaseTimeToLiveResponse> LeaseTimeToLive(LeaseTimeToLiveRequest request, ServerCallContext context) =>
+        responder.ReadTimeToLiveAsync(request, context);
 
-    public override async Task<LeaseLeasesResponse> LeaseLeases(LeaseLeasesRequest request, ServerCallContext context)
-    {
-        var result = await store.RunAsync<LeasesResult>(new LeasesOperation(), RequestKind.LinearizableRead, "leases", context);
-        var response = new LeaseLeasesResponse { Header = store.HeaderAt(result.Revision) };
-        response.Leases.AddRange(result.Leases.Select(lease => new LeaseStatus { ID = lease }));
-        return response;
-    }
+    public override Task<LeaseLeasesResponse> LeaseLeases(LeaseLeasesRequest request, ServerCallContext context) =>
+        responder.ListAsync(context);
 
     // Pipelines renewals and responds in request order. Pending renewals are still served after the request stream ends or fails.
     private async Task RenewAllAsync(

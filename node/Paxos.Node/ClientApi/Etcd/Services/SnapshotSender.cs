@@ -121,7 +121,7 @@ internal sealed class SnapshotSender(EtcdStore store, ViewOpener views, SlowCall
         foreach (var chunk in granted.Leases.Chunk(ConcurrentLeaseReads))
         {
             var results = await Task.WhenAll(chunk.Select(lease => store.RunAsync<TimeToLiveResult>(
-                credentials, new TimeToLiveOperation(lease, HasKeys: false), RequestKind.Write, cancellationToken)));
+                credentials, new TimeToLiveOperation(lease, HasKeys: false), RequestKind.LinearizableRead, cancellationToken)));
             foreach (var lease in results.Where(lease => lease.RemainingSeconds >= 0))
             {
                 ttlByLease.Add(lease.Lease, lease.GrantedSeconds);
