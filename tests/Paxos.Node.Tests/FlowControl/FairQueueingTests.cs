@@ -165,32 +165,30 @@ public sealed class FairQueueingTests
 
     [Theory]
     [Trait("Rule", "S7")]
-    [InlineData(0, false)]
-    [InlineData(RangeWriteCosts.CostlyVisits, true)]
-    public void Write_of_a_costly_shape_may_outlast_its_deadline(long visits, bool hasOvertime)
+    [InlineData(WorkLimits.CostlyVisits - 1, false)]
+    [InlineData(WorkLimits.CostlyVisits, true)]
+    public async Task Heavy_write_is_sent_again_with_its_work_and_a_costly_one_may_outlast_its_deadline(long visits, bool hasOvertime)
     {
-        var delete = new DeleteRangeOperation(new byte[1], new byte[1]);
-        Send(Requester.Of(null, delete), count: 1, bytes: 10);
-        requests.Complete(new ClientResponse(Assert.Single(Taken()).RequestId, ClientResponseKind.Done, default, "") { Visits = visits });
+        var write = Assert.Single(SendHeavy(count: 1, visits));
+        await Wait.UntilAsync("it is sent again", () => inbox.Count == 1);
 
-        Send(Requester.Of(null, delete), count: 1, bytes: 10);
+        var again = Assert.Single(Taken());
+        Answer(again);
 
-        Assert.Equal(hasOvertime, Assert.Single(Taken()).OvertimeMilliseconds > 0);
+        Assert.Equal((visits, hasOvertime), (again.Visits, again.OvertimeMilliseconds > 0));
+        Assert.Equal((ClientResponseKind.Done, 0, 0L), ((await write).Kind, requests.PendingCount, requests.Failures));
     }
 
     [Fact]
     [Trait("Rule", "S7")]
-    public void Queued_costly_writes_leave_the_learners_idle_time()
+    public async Task Queued_costly_writes_leave_the_learners_idle_time()
     {
-        var delete = new DeleteRangeOperation(new byte[1], new byte[1]);
-        for (var count = 0; count < 3; count++)
-        {
-            Send(Requester.Of(null, delete), count: 1, bytes: 10);
-        }
+        SendHeavy(count: 2, WorkLimits.CostlyVisits);
+        await Wait.UntilAsync("one is sent and one is queued", () => inbox.Count == 1 && requests.QueuedCount == 1);
 
         clock.Advance(TimeSpan.FromMilliseconds(100));
-        Taken().ForEach(request => requests.Complete(
-            new ClientResponse(request.RequestId, ClientResponseKind.Done, default, "") { Visits = RangeWriteCosts.CostlyVisits }));
+        var first = Assert.Single(Taken());
+        requests.Complete(new ClientResponse(first.RequestId, ClientResponseKind.Done, default, "") { Visits = first.Visits });
 
         clock.Advance(TimeSpan.FromMilliseconds(24));
         Assert.Empty(Taken());
@@ -233,6 +231,19 @@ public sealed class FairQueueingTests
     private Task<ClientResponse>[] Send(
         Requester requester, int count, int bytes, RequestKind kind = RequestKind.Write, CancellationToken cancellationToken = default) =>
         [.. Enumerable.Repeat(new byte[bytes], count).Select(it => requests.SendAsync(it, kind, Deadline, requester, cancellationToken))];
+
+    // Sends writes that the client role finds heavy.
+    private Task<ClientResponse>[] SendHeavy(int count, long visits)
+    {
+        var writes = Send(Requester.Of(null, new DeleteRangeOperation(new byte[1], new byte[1])), count, bytes: 10);
+        foreach (var request in Taken())
+        {
+            Assert.NotNull(request.Weighable);
+            requests.Complete(new ClientResponse(request.RequestId, ClientResponseKind.Heavy, default, "") { Visits = visits });
+        }
+
+        return writes;
+    }
 
     private void Answer(ClientRequest request, int bytes = 1) =>
         requests.Complete(new ClientResponse(request.RequestId, ClientResponseKind.Done, new byte[bytes], string.Empty));

@@ -31,18 +31,15 @@ public sealed class OverloadTests
 
         cluster["learner1"].Pause();
         var flood = Enumerable.Range(0, Flood).Select(index => FailureOfAsync(flooder.PutAsync(Put($"{index}", ValueBytes)))).ToArray();
-        await UntilWritesWaitAsync(Flood);
+        await UntilWritesWaitAsync(cluster, Flood);
         var put = polite.PutAsync(Put("polite", 10));
         var deletion = flooder.DeleteRangeAsync(new DeleteRangeRequest { Key = ByteString.CopyFromUtf8("old") });
-        await UntilWritesWaitAsync(Flood + 2);
+        await UntilWritesWaitAsync(cluster, Flood + 2);
         cluster["learner1"].Resume();
 
         Assert.InRange((await put).Header.Revision - before, 1, Flood / 10);
         Assert.InRange((await deletion).Header.Revision - before, 1, Flood / 10);
         await Task.WhenAll(flood);
-
-        Task UntilWritesWaitAsync(int count) =>
-            cluster.UntilAsync($"{count} writes wait", async () => (await cluster.LookAsync(cluster["client1"])).PendingRequests >= count);
     }
 
     [Fact]
@@ -51,17 +48,7 @@ public sealed class OverloadTests
     {
         await using var cluster = await StartAsync();
         var keys = new KV.KVClient(cluster.Clients[0].Channel);
-        var puts = Enumerable.Range(0, 40_000).Select(number => new RequestOp { RequestPut = Put($"q/{number}", 1) });
-        await Task.WhenAll(puts.Chunk(125).Select(part => keys.TxnAsync(new() { Success = { part } }).ResponseAsync));
-        var oldest = new RangeRequest
-        {
-            Key = ByteString.CopyFromUtf8("q/"),
-            RangeEnd = ByteString.CopyFromUtf8("q0"),
-            Limit = 1,
-            SortTarget = RangeRequest.Types.SortTarget.Create,
-        };
-        RequestOp[] steps = [new() { RequestPut = Put("q/new", 1) }, new() { RequestRange = oldest }];
-        var enqueue = new TxnRequest { Success = { steps } };
+        await FillQueueAsync(keys);
         var node = new Protos.ClientNode.ClientNodeClient(cluster.Clients[0].Channel);
 
         var named = cluster.UntilAsync("the caller is named", async () => (await node.StatusAsync(new())).Service.Sentence.Contains(
@@ -70,11 +57,40 @@ public sealed class OverloadTests
         {
             while (!named.IsCompleted)
             {
-                await FailureOfAsync(keys.TxnAsync(enqueue));
+                await FailureOfAsync(keys.TxnAsync(Enqueue("q")));
             }
         }));
 
         await named;
+    }
+
+    [Fact]
+    [Trait("Rule", "S7")]
+    public async Task Renewal_and_lock_pass_the_workers_of_a_queue_that_was_empty_when_it_was_last_polled()
+    {
+        const int Workers = 400;
+        await using var cluster = await StartAsync();
+        using var other = cluster.Clients[0].Another(ProcessCluster.Timeout);
+        var keys = new KV.KVClient(cluster.Clients[0].Channel);
+        var leases = new Lease.LeaseClient(other.Channel);
+        await keys.TxnAsync(Enqueue("q"));
+        await FillQueueAsync(keys);
+        var lease = await leases.LeaseGrantAsync(new LeaseGrantRequest { TTL = 3_600 });
+        using var renewals = leases.LeaseKeepAlive();
+
+        // The calls gather while nothing is applied. Each worker's write then takes one revision.
+        cluster["learner1"].Pause();
+        var workers = Enumerable.Range(0, Workers).Select(_ => FailureOfAsync(keys.TxnAsync(Enqueue("q")))).ToArray();
+        await UntilWritesWaitAsync(cluster, Workers);
+        await renewals.RequestStream.WriteAsync(new LeaseKeepAliveRequest { ID = lease.ID });
+        var locking = new KV.KVClient(other.Channel).TxnAsync(Enqueue("lock"));
+        await UntilWritesWaitAsync(cluster, Workers + 2);
+        cluster["learner1"].Resume();
+
+        Assert.True(await renewals.ResponseStream.MoveNext());
+        Assert.InRange(renewals.ResponseStream.Current.Header.Revision - lease.Header.Revision, 0, Workers / 10);
+        Assert.InRange((await locking).Header.Revision - lease.Header.Revision, 1, Workers / 10);
+        await Task.WhenAll(workers);
     }
 
     [Fact]
@@ -148,6 +164,28 @@ public sealed class OverloadTests
             await cluster.DisposeAsync();
             throw;
         }
+    }
+
+    private static Task UntilWritesWaitAsync(ProcessCluster cluster, int count) =>
+        cluster.UntilAsync($"{count} writes wait", async () => (await cluster.LookAsync(cluster["client1"])).PendingRequests >= count);
+
+    private static Task<TxnResponse[]> FillQueueAsync(KV.KVClient keys)
+    {
+        var puts = Enumerable.Range(0, 40_000).Select(number => new RequestOp { RequestPut = Put($"q/{number}", 1) });
+        return Task.WhenAll(puts.Chunk(125).Select(part => keys.TxnAsync(new() { Success = { part } }).ResponseAsync));
+    }
+
+    // Puts a key, and gets the oldest key of its prefix.
+    private static TxnRequest Enqueue(string name)
+    {
+        var oldest = new RangeRequest
+        {
+            Key = ByteString.CopyFromUtf8($"{name}/"),
+            RangeEnd = ByteString.CopyFromUtf8($"{name}0"),
+            Limit = 1,
+            SortTarget = RangeRequest.Types.SortTarget.Create,
+        };
+        return new() { Success = { new RequestOp { RequestPut = Put($"{name}/new", 1) }, new RequestOp { RequestRange = oldest } } };
     }
 
     private static PutRequest Put(string key, int bytes) =>

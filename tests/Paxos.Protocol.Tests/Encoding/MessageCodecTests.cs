@@ -44,6 +44,7 @@ public sealed class MessageCodecTests
         new NominateSuccessor(Round(1), 42) { IsPinned = true },
         new RouteProbe("client1", 7),
         new RouteProbeResponse("client1", 7),
+        new ReadIndexResponse(5, new Slot(3)) { ClusterTime = 7 },
         new ReportsMissing(),
         new CommandsInquiry("client1", [new CommandKey(Session, 4)]),
         new CommandsAbsent("client1", [new CommandKey(Session, 4)], At(2)),

@@ -55,11 +55,12 @@ public sealed class LearnerVersionTests
         Assert.InRange(admitted, 10_000, 29_000);
     }
 
-    // A client node of 0.7.0 refuses a message with more fields than it knows.
+    // A client node of 0.7.0 refuses a message with more fields than it knows. One of 0.9.0 weighs writes itself.
     [Theory]
     [InlineData("0.7.0", false)]
     [InlineData("0.8.0", true)]
-    public void The_work_of_a_write_is_reported_only_to_a_client_node_that_can_read_it(string version, bool isReported)
+    [InlineData("0.9.0", false)]
+    public void The_work_of_a_write_is_reported_only_to_a_client_node_that_needs_it(string version, bool isReported)
     {
         var details = new MemberDetails(RoleSet.Of(Role.Client), "client:1", "", "", version, 99);
         var client = new Member(ClientNode.Name, details, 1, MemberState.Alive, 0, 0, 0, MemberHints.None);

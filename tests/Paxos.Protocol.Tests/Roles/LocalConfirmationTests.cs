@@ -1,3 +1,4 @@
+using Paxos.Protocol.Gossip;
 using Paxos.Protocol.Log;
 using Paxos.Protocol.Messages;
 using Paxos.Protocol.Nodes;
@@ -18,7 +19,24 @@ public sealed class LocalConfirmationTests : ProposerFixture
 
         var effects = Ask(proposer, new Confirmation(ballot, Disks[1]));
 
-        Assert.Equal(new ReadIndexResponse(7, Slot.None), Assert.Single(effects.AtOnce).Message);
+        Assert.Equal(new ReadIndexResponse(7, Slot.None) { ClusterTime = 0 }, Assert.Single(effects.AtOnce).Message);
+    }
+
+    // A learner of 0.8.0 cannot decode a read index with a time.
+    [Theory]
+    [Trait("Rule", "C5")]
+    [InlineData("0.8.0", false)]
+    [InlineData("0.9.0", true)]
+    public void The_leaders_clock_goes_only_to_a_learner_that_can_read_it(string version, bool hasTime)
+    {
+        var (proposer, ballot) = LeadingBeside(ActiveAcceptor());
+        var details = new MemberDetails(RoleSet.Of(Role.Learner), "learner:1", "", "", version, 99);
+        var learner = new Member(LearnerNode.Name, details, 9, MemberState.Alive, 0, 0, 0, MemberHints.None);
+        proposer.Context.Membership.Receive(learner.Name, new ExchangeResponse(learner, []));
+
+        var response = Assert.Single(Ask(proposer, new Confirmation(ballot, Disks[1])).All<ReadIndexResponse>());
+
+        Assert.Equal(hasTime, response.ClusterTime is not null);
     }
 
     [Theory]

@@ -68,6 +68,23 @@ public sealed class LongWorkTests
     }
 
     [Fact]
+    public void A_time_to_live_shows_no_part_of_a_paused_deletion()
+    {
+        Fill();
+        learner.Node.Receive(RoleFixture.ClientNode, ToQuery(new TimeToLiveOperation(1, HasKeys: true), RequestKind.LinearizableRead));
+        var query = lastQuery;
+        var request = Assert.Single(learner.Node.Sent<ReadIndexRequest>());
+        var readIndex = new ReadIndexResponse(request.Nonce, learner.Node.AppliedTo) { ClusterTime = time };
+
+        Run(() => learner.Do(time, Delete("k", "k2999")));
+        Run(() => learner.Node.Receive(RoleFixture.Leader, readIndex));
+        Assert.DoesNotContain(query, results.Keys);
+        Finish();
+
+        Assert.Equal(["k2999"], Assert.IsType<TimeToLiveResult>(results[query]).Keys.Select(Text));
+    }
+
+    [Fact]
     public void A_lease_with_many_keys_expires_in_steps()
     {
         Fill();

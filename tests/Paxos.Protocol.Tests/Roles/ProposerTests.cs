@@ -278,7 +278,7 @@ public sealed class ProposerTests : ProposerFixture
         proposer.TakeEffects();
         Confirm(proposer, ballot);
 
-        Assert.Equal([new ReadIndexResponse(5, At(1))], proposer.Sent<ReadIndexResponse>());
+        Assert.Equal([new ReadIndexResponse(5, At(1)) { ClusterTime = 0 }], proposer.Sent<ReadIndexResponse>());
     }
 
     [Fact]
@@ -299,7 +299,7 @@ public sealed class ProposerTests : ProposerFixture
         Answer(heartbeats[0].Counter, 1);
 
         Assert.Equal(3, heartbeats.Count);
-        Assert.Equal([new ReadIndexResponse(5, Slot.None)], proposer.Sent<ReadIndexResponse>());
+        Assert.Equal([new ReadIndexResponse(5, Slot.None) { ClusterTime = 0 }], proposer.Sent<ReadIndexResponse>());
 
         void Answer(ulong counter, params int[] acceptors) =>
             Array.ForEach(acceptors, index => proposer.Receive(AcceptorNode(index), new Confirmed(ballot, Disks[index], counter)));

@@ -122,6 +122,20 @@ internal sealed class ScenarioCluster : IDisposable
             RoleFixture.Encoded(new RangeOperation("values/"u8.ToArray(), "values0"u8.ToArray(), 0, 0, 0)),
             RequestKind.LinearizableRead);
 
+    /// <summary>Gives a client node a request under the next number, and returns that.</summary>
+    public ulong Send(string client, ClientRequest request)
+    {
+        World.Find(client)!.Tell(Role.Client, request with { RequestId = ++lastRequest });
+        return lastRequest;
+    }
+
+    /// <summary>Lets virtual time pass until a request has ended.</summary>
+    public ClientResponse Await(ulong request)
+    {
+        RunUntil(() => replies.Exists(entry => entry.Reply.RequestId == request), $"request {request} ends");
+        return replies.Single(entry => entry.Reply.RequestId == request).Reply;
+    }
+
     /// <summary>Whether the store has answered a request.</summary>
     public bool IsDone(ulong request) =>
         replies.Exists(entry => entry.Reply.RequestId == request && entry.Reply.Kind == ClientResponseKind.Done);
@@ -148,11 +162,8 @@ internal sealed class ScenarioCluster : IDisposable
     /// <inheritdoc/>
     public void Dispose() => trace.Dispose();
 
-    private ulong Send(string client, ReadOnlyMemory<byte> operation, RequestKind kind)
-    {
-        World.Find(client)!.Tell(Role.Client, new ClientRequest(++lastRequest, operation, kind, 30_000));
-        return lastRequest;
-    }
+    private ulong Send(string client, ReadOnlyMemory<byte> operation, RequestKind kind) =>
+        Send(client, new ClientRequest(0, operation, kind, 30_000));
 
     private void Take(Parcel parcel)
     {

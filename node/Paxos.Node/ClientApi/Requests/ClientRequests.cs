@@ -51,6 +51,9 @@ internal sealed class ClientRequests(Inbox inbox, NodeId client, NodeGate node, 
     /// <summary>Requests that wait for a response.</summary>
     public int PendingCount => Volatile.Read(ref pendingCount);
 
+    /// <summary>Those of them that wait for their turn.</summary>
+    public int QueuedCount => scheduler.FindWaiting().Count;
+
     public int PendingWrites => Volatile.Read(ref writeCount);
 
     public CostlyCallers CostlyCallers => scheduler.CostlyCallers;

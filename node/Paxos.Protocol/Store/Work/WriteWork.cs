@@ -120,8 +120,8 @@ internal static class WriteWork
         var range = new KeyRange(read.Key, read.RangeEnd);
         var size = Measure(range, read.Revision, sizes, ref steps);
 
-        // The tree has the current count. That of an older revision takes a visit for each key that has changed since.
-        var visits = EstimateSearch(range) + (read.Revision > 0 ? size.Absent : 0);
+        // The tree has the current count. That of an older revision reads each key that has changed since.
+        var visits = EstimateSearch(range) + (read.Revision > 0 ? 2 * size.Absent : 0);
         if (read.HasCountOnly)
         {
             return visits;

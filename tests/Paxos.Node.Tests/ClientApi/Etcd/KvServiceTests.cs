@@ -66,10 +66,13 @@ public sealed class KvServiceTests
         foreach (var isSerializable in new[] { false, true })
         {
             var read = new RangeRequest { Key = EtcdPort.Bytes("k"), Serializable = isSerializable };
-            await port.Kv.TxnAsync(new TxnRequest { Success = { new RequestOp { RequestRange = read } } });
+            var flat = new TxnRequest { Success = { new RequestOp { RequestRange = read } } };
+            await port.Kv.TxnAsync(flat);
+            await port.Kv.TxnAsync(new TxnRequest { Failure = { new RequestOp { RequestTxn = flat } } });
         }
 
-        Assert.Equal([RequestKind.LinearizableRead, RequestKind.SerializableRead], kinds);
+        const RequestKind Linearizable = RequestKind.LinearizableRead;
+        Assert.Equal([Linearizable, Linearizable, RequestKind.SerializableRead, Linearizable], kinds);
     }
 
     [Theory]

@@ -1,5 +1,7 @@
 using Grpc.Core;
 using Paxos.Node.Protos.Etcd;
+using Paxos.Protocol.Messages;
+using Paxos.Protocol.Store.Codecs;
 
 namespace Paxos.Node.Tests.ClientApi.Etcd;
 
@@ -21,6 +23,57 @@ public sealed class LeaseServiceTests
         Assert.Equal((60L, "k"), (timeToLive.GrantedTTL, timeToLive.Keys.Single().ToStringUtf8()));
         Assert.Equal(grant.ID, leases.Leases.Single().ID);
         Assert.Equal((0L, 3L), (range.Count, range.Header.Revision));
+    }
+
+    [Fact]
+    public async Task All_keys_of_a_large_lease_are_streamed_even_if_their_view_is_lost()
+    {
+        await using var port = await EtcdPort.StartAsync();
+        var names = await FillAsync(port, count: 3_400, nameBytes: 4_000);
+        port.Role.Instead = (request, operation) =>
+        {
+            Assert.NotEqual(RequestKind.Write, request.Kind);
+            if (operation is Protocol.Store.ReadSliceOperation && port.Role.SlicesRead == 20)
+            {
+                port.Role.LoseViews();
+            }
+
+            return null;
+        };
+
+        var timeToLive = await port.Lease.LeaseTimeToLiveAsync(new LeaseTimeToLiveRequest { ID = 7, Keys = true });
+
+        Assert.Equal((7L, 60L, 60L), (timeToLive.ID, timeToLive.TTL, timeToLive.GrantedTTL));
+        Assert.Equal(names, timeToLive.Keys.Select(key => key.ToStringUtf8()));
+    }
+
+    [Fact]
+    public async Task Keys_of_a_large_lease_are_streamed_in_json()
+    {
+        await using var port = await EtcdPort.StartAsync();
+        var names = await FillAsync(port, count: 2_000, nameBytes: 100);
+        using var http = new HttpClient { DefaultRequestVersion = new(2, 0), DefaultVersionPolicy = HttpVersionPolicy.RequestVersionExact };
+        using var request = new StringContent("""{"ID":7,"keys":true}""");
+
+        using var response = await http.PostAsync(new Uri($"http://{port.Channel.Target}/v3/lease/timetolive"), request);
+
+        var timeToLive = LeaseTimeToLiveResponse.Parser.ParseJson(await response.Content.ReadAsStringAsync());
+        Assert.Equal(names, timeToLive.Keys.Select(key => key.ToStringUtf8()));
+    }
+
+    [Fact]
+    public async Task A_time_to_live_goes_through_the_log_if_the_learner_cannot_read_it()
+    {
+        await using var port = await EtcdPort.StartAsync();
+        var names = await FillAsync(port, count: 2, nameBytes: 10);
+        var refusal = OperationResultCodec.Encode(new Protocol.Store.FailedResult(Protocol.Store.StoreError.Malformed, "It is no read."));
+        port.Role.Instead = (request, operation) => operation is Protocol.Store.TimeToLiveOperation && request.Kind != RequestKind.Write
+            ? new ClientResponse(request.RequestId, ClientResponseKind.Done, refusal, "")
+            : null;
+
+        var timeToLive = await port.Lease.LeaseTimeToLiveAsync(new LeaseTimeToLiveRequest { ID = 7, Keys = true });
+
+        Assert.Equal(names, timeToLive.Keys.Select(key => key.ToStringUtf8()));
     }
 
     [Fact]
@@ -59,5 +112,23 @@ public sealed class LeaseServiceTests
         Assert.Equal((StatusCode.OutOfRange, "etcdserver: too large lease TTL"), (tooLong.StatusCode, tooLong.Status.Detail));
         Assert.Equal((StatusCode.NotFound, "etcdserver: requested lease not found"), (unknown.StatusCode, unknown.Status.Detail));
         Assert.Equal((8L, -1L), (timeToLive.ID, timeToLive.TTL));
+    }
+
+    // Attaches keys to lease 7, with a key of no lease after each.
+    private static async Task<string[]> FillAsync(EtcdPort port, int count, int nameBytes)
+    {
+        await port.Lease.LeaseGrantAsync(new LeaseGrantRequest { TTL = 60, ID = 7 });
+        string[] names = [.. Enumerable.Range(0, count).Select(number => $"{number:D5}".PadRight(nameBytes, 'k'))];
+        var puts = names.SelectMany(name => new PutRequest[]
+        {
+            new() { Key = EtcdPort.Bytes(name), Lease = 7 },
+            new() { Key = EtcdPort.Bytes($"{name[..5]}z") },
+        });
+        foreach (var part in puts.Chunk(128))
+        {
+            await port.Kv.TxnAsync(new TxnRequest { Success = { part.Select(put => new RequestOp { RequestPut = put }) } });
+        }
+
+        return names;
     }
 }
