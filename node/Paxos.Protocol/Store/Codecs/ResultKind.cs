@@ -34,5 +34,6 @@ internal enum ResultKind : byte
 
     /// <summary>The cluster version, and then a replica's result with numbered fields.</summary>
     ReplicaAtVersion = 29,
+    Outline = 30,
     Weights = 31,
 }

@@ -13,14 +13,12 @@ internal sealed class LeaseScanReader(StoreView view, RangeOperation range, long
     private const int KeysField = 5;
 
     /// <summary>The scan for the keys that a result has left out.</summary>
-    /// <param name="outline">Has the first and the last key, or none if they are not known.</param>
-    public static Scan ScanOf(TimeToLiveResult outline)
-    {
-        var keys = outline.Keys is [var first, var last]
-            ? new KeyRange(first, CutAnswer.KeyAfter(last))
-            : new KeyRange(new byte[1], KeyRange.Unbounded);
-        return new(new RangeOperation(keys.From, keys.RangeEnd, 0, outline.Revision, 0), KeysField) { Lease = outline.Lease };
-    }
+    /// <param name="outline">Has only the first and the last key.</param>
+    public static Scan ScanOf(TimeToLiveResult outline) =>
+        new(new RangeOperation(outline.Keys[0], CutAnswer.KeyAfter(outline.Keys[^1]), Limit: 0, outline.Revision, 0), KeysField)
+        {
+            Lease = outline.Lease,
+        };
 
     public override IEnumerable<ScanEntry> Walk() => WalkFrom(range.Key);
 

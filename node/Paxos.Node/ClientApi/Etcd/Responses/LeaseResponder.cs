@@ -42,12 +42,12 @@ internal sealed class LeaseResponder(EtcdStore store, ViewOpener views, Response
         return ResponseWriter.EndCall<LeaseTimeToLiveResponse>(context);
     }
 
-    /// <summary>Lists the leases. They have no revision at which a lost view could be opened again, so the list comes in one piece.</summary>
+    /// <summary>Lists the leases in one piece, because they have no revision at which a lost view could be opened again.</summary>
     public async Task<LeaseLeasesResponse> ListAsync(ServerCallContext context)
     {
-        using var reservation = await budget.ReserveBufferedAsync(StoreLimits.WriteResponseBytesMax, store, context);
+        using var reservation = await budget.ReserveBufferedAsync(context, StoreLimits.WriteResponseBytesMax, store.DeadlineOf(context));
         var result = await store.RunAsync<LeasesResult>(new LeasesOperation(), RequestKind.LinearizableRead, "leases", context);
-        budget.Settle(reservation, (long)result.Leases.Count * BytesPerLease);
+        ResponseBudget.Settle(reservation, (long)result.Leases.Count * BytesPerLease);
         var response = new LeaseLeasesResponse { Header = store.HeaderAt(result.Revision) };
         response.Leases.AddRange(result.Leases.Select(lease => new LeaseStatus { ID = lease }));
         return await CreateWriter(context).WriteIfLargeAsync(response);
