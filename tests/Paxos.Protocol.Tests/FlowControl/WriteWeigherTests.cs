@@ -13,7 +13,8 @@ public sealed class WriteWeigherTests
 {
     private static readonly StoreTotals Small = new(Keys: 1_000_000, KeyBytesMax: 100, EntryBytesMax: 4_000, HasColdValues: false);
     private static readonly Operation Update = Transaction([If("a", KeyField.ModRevision, Relation.Equal, 2)], [Put("a", "1")], Range("a"));
-    private static readonly Operation Lock = Transaction([], [Put("q/1", ""), Range("q/", "q0", 1) with { SortBy = KeyField.CreateRevision }]);
+    private static readonly Operation Lock =
+        Transaction([], [Put("q/1", ""), Range("q/", "q0", 1) with { SortBy = KeyField.CreateRevision }]);
 
     private readonly Host host = new();
     private readonly WriteWeigher weigher;
@@ -138,7 +139,8 @@ public sealed class WriteWeigherTests
 
         public long RoundTrip => 1;
 
-        public void Ask(ulong id, ReadOnlyMemory<byte> question) => Questions.Enqueue((id, (WeighOperation)OperationCodec.Decode(question)));
+        public void Ask(ulong id, ReadOnlyMemory<byte> question) =>
+            Questions.Enqueue((id, (WeighOperation)OperationCodec.Decode(question)));
 
         public void Submit(ClientRequest write, Instant deadline) => Submitted.Add(write);
 

@@ -45,7 +45,8 @@ public sealed class WriteWorkTests
     private static readonly Dictionary<string, Operation> Light = new()
     {
         ["lock with a new name"] = After(Range("lock/", "lock0", limit: 1) with { SortBy = KeyField.CreateRevision }),
-        ["Kubernetes' update"] = Transaction([If("q/0001", KeyField.ModRevision, Relation.Equal, 3)], [Put("q/0001", "1")], Range("q/0001")),
+        ["Kubernetes' update"] =
+            Transaction([If("q/0001", KeyField.ModRevision, Relation.Equal, 3)], [Put("q/0001", "1")], Range("q/0001")),
         ["first keys"] = After(Range("q/", "q0", limit: 10) with { HasKeysOnly = true }),
         ["count"] = After(Range("q/", "q0") with { HasCountOnly = true }),
         ["key of a large value"] = After(Range("large") with { HasKeysOnly = true }),
@@ -110,13 +111,14 @@ public sealed class WriteWorkTests
     {
         Fill();
         var write = Transaction([], [Put("a", new string('v', 1_000)), Oldest]);
-        var question = OperationCodec.Encode(new WeighOperation([new byte[] { 99 }, OperationCodec.Encode(WriteWork.WithoutValues(write))]));
+        var stripped = OperationCodec.Encode(WriteWork.WithoutValues(write));
+        var question = OperationCodec.Encode(new WeighOperation([new byte[] { 99 }, stripped]));
 
         var encoded = OperationResultCodec.Encode(store.Sizes.Weigh((WeighOperation)OperationCodec.Decode(question)));
 
         var answer = Assert.IsType<WeightsResult>(OperationResultCodec.Decode(encoded));
         Assert.Equal([0, Estimate(write)], answer.Visits);
-        Assert.Equal(new StoreTotals((2 * Keys) + 2, "gone/0000".Length, "shrunk".Length + LargeBytes, HasColdValues: false), answer.Totals);
+        Assert.Equal(new((2 * Keys) + 2, "gone/0000".Length, "shrunk".Length + LargeBytes, HasColdValues: false), answer.Totals);
         Assert.InRange(question.Length, 0, 100);
     }
 

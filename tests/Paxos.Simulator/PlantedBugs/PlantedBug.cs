@@ -242,6 +242,10 @@ internal enum PlantedBug
     ConnectionTakesAllResponses,
     SmallResponseWaitsForLarge,
     VanishedRequestStaysQueued,
+    FirstWeightIsRemembered,
+    OnlyRangesAreWeighed,
+    HeavyWritesNeverPause,
+    GrownWriteLosesItsTurn,
 
     // Forwarded votes.
     ReadIndexOmitsForwarded,

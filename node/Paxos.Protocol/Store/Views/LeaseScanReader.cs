@@ -15,7 +15,7 @@ internal sealed class LeaseScanReader(StoreView view, RangeOperation range, long
     /// <summary>The scan for the keys that a result has left out.</summary>
     /// <param name="outline">Has only the first and the last key.</param>
     public static Scan ScanOf(TimeToLiveResult outline) =>
-        new(new RangeOperation(outline.Keys[0], CutAnswer.KeyAfter(outline.Keys[^1]), Limit: 0, outline.Revision, 0), KeysField)
+        new(new RangeOperation(outline.Keys[0], (byte[])[.. outline.Keys[^1].Span, 0], Limit: 0, outline.Revision, 0), KeysField)
         {
             Lease = outline.Lease,
         };
