@@ -255,7 +255,9 @@ public sealed record ProtocolOptions
     /// </summary>
     public long SnapshotBytes { get; init; } = 64 << 20;
 
-    /// <summary>The work of costly writes after which a small store gets a snapshot, so that a start replays only some seconds of them.</summary>
+    /// <summary>
+    /// The work of costly writes after which a small store gets a snapshot, so that a start replays only some seconds of them.
+    /// </summary>
     internal long ReplayVisitsMax { get; init; } = 16_000_000;
 
     /// <summary>

@@ -73,7 +73,7 @@ internal sealed class Subscriptions(BaseNode node, AppliedState state) : IResult
     {
         if (clientsBySession.TryGetValue(response.Key.Session, out var subscriber))
         {
-            var isReported = response.Visits >= RangeWriteCosts.ReportedVisitsMin && ReadsVisits(subscriber.Client);
+            var isReported = response.Visits >= WorkLimits.LightVisits && ReadsVisits(subscriber.Client);
             QueueResponse(subscriber.Client, isReported ? response : response with { Visits = 0 });
         }
     }
@@ -154,8 +154,9 @@ internal sealed class Subscriptions(BaseNode node, AppliedState state) : IResult
     private void AcknowledgeSubscription(NodeId client, SubscribeRequest request, string leader) => node.SendAtOnce(
         client, new SubscribeResponse(request.Generation, state.AppliedTo, leader) { Reconfiguration = state.Machine.Reconfiguration });
 
+    // A client node of version 0.8 does not weigh writes. Without these reports it would take them all for cheap.
     private bool ReadsVisits(NodeId client) =>
-        ClusterVersion.OfProgram(node.Membership.Find(client.Name)?.Version ?? "") >= ClusterVersion.NumberedFields;
+        ClusterVersion.OfProgram(node.Membership.Find(client.Name)?.Version ?? "") == ClusterVersion.NumberedFields;
 
     // If gossip is outdated, the older program fails to decode the outline. It never takes one for the whole result.
     private Awaiter AwaiterOf(NodeId client) =>

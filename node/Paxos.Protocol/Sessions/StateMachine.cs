@@ -49,8 +49,8 @@ internal sealed class StateMachine(long sessionTimeToLiveMilliseconds, KeyValueS
         Store.Budget.Finish(ApplyInSteps(slot, batch, NoResultReceiver.Instance, untilRevision));
 
     /// <summary>
-    /// Applies the batch of a slot within the store's budget. Neither the pauses (rule M7 in protocol.md) nor the receiver have an effect on
-    /// the state.
+    /// Applies the batch of a slot within the store's budget. Neither the pauses (rule M7 in protocol.md) nor the receiver have an effect
+    /// on the state.
     /// </summary>
     /// <returns>The number of commands.</returns>
     public async Resumable<int> ApplyInSteps(Slot slot, Batch batch, IResultReceiver receiver, long untilRevision = long.MaxValue)
@@ -106,7 +106,8 @@ internal sealed class StateMachine(long sessionTimeToLiveMilliseconds, KeyValueS
                 receiver.OnSessionOpened(open.Nonce, position);
                 break;
             case KeepAlive keepAlive:
-                var kind = Sessions.Touch(keepAlive.Session, ClusterTime) ? CommandResponseKind.Executed : CommandResponseKind.SessionExpired;
+                var exists = Sessions.Touch(keepAlive.Session, ClusterTime);
+                var kind = exists ? CommandResponseKind.Executed : CommandResponseKind.SessionExpired;
                 receiver.OnResponse(new CommandResponse(new CommandKey(keepAlive.Session, 0), kind, default));
                 break;
             case RaiseClusterVersion raise:
@@ -140,7 +141,8 @@ internal sealed class StateMachine(long sessionTimeToLiveMilliseconds, KeyValueS
                     : await Store.ApplyInSteps(operation, untilRevision, results.FindUsefulBytes(command.Session, operation, awaiter));
                 OnExecuted?.Invoke(operation);
                 var response = results.Record(key, operation, result, receiver);
-                return new CommandResponse(key, CommandResponseKind.Executed, response) { Visits = Store.Budget.Meter.Visits - visitsBefore };
+                var visits = Store.Budget.Meter.Visits - visitsBefore;
+                return new CommandResponse(key, CommandResponseKind.Executed, response) { Visits = visits };
             case CommandAdmission.Duplicate:
                 return new CommandResponse(key, CommandResponseKind.Executed, Sessions.ResponseFor(awaiter, key, recorded));
             case CommandAdmission.WindowFull:

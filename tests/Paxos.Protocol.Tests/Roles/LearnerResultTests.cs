@@ -97,7 +97,7 @@ public sealed class LearnerResultTests
     {
         var nearlyAll = Put("large", new string('v', SessionTable.ResponseBytesMax - (4 * ValueBytes) - 150));
         learner.Do(0, nearlyAll);
-        Operation[] filling = [.. Enumerable.Range(0, 4).Select(number => Transaction([], [Get(number)])), Transaction([], [Range("large")])];
+        Operation[] filling = [.. "k0 k1 k2 k3 large".Split(' ').Select(key => Transaction([], [Range(key)]))];
         RunToEnd([.. filling.Concat(Enumerable.Repeat(Put("small", ""), 20)).Select(ToCommand)]);
 
         var last = Subscribe(generation: 1)[^1];
@@ -112,7 +112,8 @@ public sealed class LearnerResultTests
         var deletion = Delete("k", "l") with { ReturnsPrevious = true };
         var revision = learner.Node.Store.Revision + 1;
         Operation[] writes = [deletion, Put("later", ""), new CompactOperation(revision + 1)];
-        var outline = (OutlineResult)OperationResultCodec.Decode(RunToEnd([.. writes.Select(ToCommand)]).SelectMany(it => it).First().Result);
+        var first = RunToEnd([.. writes.Select(ToCommand)]).SelectMany(step => step).First();
+        var outline = (OutlineResult)OperationResultCodec.Decode(first.Result);
 
         var open = new OpenViewOperation(new CutAnswer(deletion, outline.Outline, revision).Scans, SliceBytes: 1 << 16);
         learner.Node.Receive(ClientNode, new Query(1, RequestKind.SerializableRead, Encoded(open)));
@@ -127,7 +128,8 @@ public sealed class LearnerResultTests
     private static string Describe(CommandResponse response) => $"{response.Key} {Convert.ToHexString(response.Result.Span)}";
 
     // All are sent before the first response arrives, so none acknowledges another.
-    private static Command ToCommand(Operation operation, int index) => new Execute(Session, 1_000 + (ulong)index, 1_000, Encoded(operation));
+    private static Command ToCommand(Operation operation, int index) =>
+        new Execute(Session, 1_000 + (ulong)index, 1_000, Encoded(operation));
 
     private static Command[] CommandsOf(string kind) => [.. Enumerable.Range(0, Callers).Select(Requests[kind]).Select(ToCommand)];
 
@@ -135,14 +137,15 @@ public sealed class LearnerResultTests
     {
         var context = Context("learner1", Role.Learner);
         var client = new MemberDetails(RoleSet.Of(Role.Client), "client1:1", "", "", clientVersion, 99);
-        context.Membership.Receive(
-            ClientNode.Name, new ExchangeResponse(new Member(ClientNode.Name, client, 1, MemberState.Alive, 0, 0, 0, MemberHints.None), []));
+        var member = new Member(ClientNode.Name, client, 1, MemberState.Alive, 0, 0, 0, MemberHints.None);
+        context.Membership.Receive(ClientNode.Name, new ExchangeResponse(member, []));
         var started = new LearnerHarness(context, WorkBudget.UsualVisits);
         started.Pass(1);
         started.Do(0, new GrantLeaseOperation(LargeLease, 1_000));
         for (var number = 0; number < 10; number++)
         {
-            started.Do(0, Put($"k{number}", new string('v', ValueBytes)), Put($"m{number}".PadRight(100_000), "") with { Lease = LargeLease });
+            var longKey = Put($"m{number}".PadRight(100_000), "") with { Lease = LargeLease };
+            started.Do(0, Put($"k{number}", new string('v', ValueBytes)), longKey);
             Drain(started.Node);
         }
 

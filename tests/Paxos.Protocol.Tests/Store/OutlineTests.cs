@@ -48,15 +48,17 @@ public sealed class OutlineTests
     {
         var store = new KeyValueStore().With(Put("a", "1"));
         Scan[] scans = [new(Range("a", "z", revision: store.Revision), Scan.KeysField) { LaterChanges = 1 }];
+        var views = new ViewTable(ViewLimits.Default, new Prng(1));
 
-        var (result, _) = new ViewTable(ViewLimits.Default, new Prng(1)).Serve(store, default, null, new OpenViewOperation(scans, 100), default);
+        var (result, _) = views.Serve(store, default, null, new OpenViewOperation(scans, 100), default);
 
         Assert.Equal("failed FutureRevision", Line(result!));
     }
 
     private static Operation Write(AnyOperation any) => Draw(any).First(operation => operation is PutOperation or DeleteRangeOperation);
 
-    private static RangeOperation Wide(AnyOperation any) => Draw(any).OfType<RangeOperation>().First() with { Key = Bytes("k"), Revision = 0 };
+    private static RangeOperation Wide(AnyOperation any) =>
+        Draw(any).OfType<RangeOperation>().First() with { Key = Bytes("k"), Revision = 0 };
 
     private static IEnumerable<Operation> Draw(AnyOperation any) => Enumerable.Repeat(any, int.MaxValue).Select(source => source.Next());
 

@@ -1,6 +1,7 @@
 using Google.Protobuf;
 using Paxos.Node.ClientApi.Etcd;
 using Paxos.Node.ClientApi.Users;
+using Paxos.Node.FlowControl.Admission;
 using Paxos.Node.Protos;
 using Paxos.Protocol.Messages;
 using Paxos.Protocol.Store;
@@ -19,8 +20,12 @@ internal sealed class StoreBrowser(EtcdStore store) : IDisposable
     // An open page repeats its request for leases every few seconds, so one request does not scan a large store to its end.
     private const int LeaseStepsMax = 16;
 
+    // Each step waits for one of every other scan, so with more none would end in a time that its caller waits.
+    private const int ScansMax = 64;
+
     // Limits browsing, so that an application's range read waits behind at most two steps from this node on a learner's range-read thread.
     private readonly SemaphoreSlim permits = new(2);
+    private int scans;
 
     public async Task<ListKeysResponse> ListAsync(ListKeysRequest request, Credentials caller, CancellationToken cancellationToken)
     {
@@ -133,15 +138,27 @@ internal sealed class StoreBrowser(EtcdStore store) : IDisposable
     private async Task<TResult> StepAsync<TResult>(ViewOperation operation, Credentials caller, CancellationToken cancellationToken)
         where TResult : OperationResult
     {
-        await permits.WaitAsync(cancellationToken);
+        var hasPermit = false;
         try
         {
+            if (Interlocked.Increment(ref scans) > ScansMax)
+            {
+                throw RequestBudget.Refusal($"this node is listing or measuring keys for {ScansMax} callers; try again later");
+            }
+
+            await permits.WaitAsync(cancellationToken);
+            hasPermit = true;
+
             // Linearizable, because users expect to see their own writes. That costs little compared with a step.
             return await store.RunAsync<TResult>(caller, operation, RequestKind.LinearizableRead, cancellationToken);
         }
         finally
         {
-            permits.Release();
+            Interlocked.Decrement(ref scans);
+            if (hasPermit)
+            {
+                permits.Release();
+            }
         }
     }
 }

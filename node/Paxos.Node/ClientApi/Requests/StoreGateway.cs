@@ -105,6 +105,12 @@ internal class StoreGateway(RequestStages stages, INodeStatusSource status, Time
             var result = stages.Caller.TryAttach(credentials, operation) is { } withCaller
                 ? Receive(credentials, withCaller, await SendAsync(credentials, withCaller, kind, tried, left, cancellationToken))
                 : credentials.Refusal;
+            if (RequestRules.NeedsLog(operation, kind, result))
+            {
+                kind = RequestKind.Write;
+                continue;
+            }
+
             var remedy = RequestRules.FindRemedy(result, tried);
             if (remedy == Remedies.None)
             {
@@ -235,8 +241,11 @@ internal class StoreGateway(RequestStages stages, INodeStatusSource status, Time
     }
 
     /// <summary>How long a call can wait, and still tell its caller why it has failed.</summary>
-    public TimeSpan TimeLeftOf(ServerCallContext context, TimeSpan limit) =>
-        TimeSpan.FromTicks(Math.Min(limit.Ticks, RequestTimeouts.WithoutMargin(context.Deadline - timeProvider.GetUtcNow().UtcDateTime).Ticks));
+    public TimeSpan TimeLeftOf(ServerCallContext context, TimeSpan limit)
+    {
+        var left = RequestTimeouts.WithoutMargin(context.Deadline - timeProvider.GetUtcNow().UtcDateTime);
+        return left < limit ? left : limit;
+    }
 
     /// <summary>The rule that an operation breaks in this API, or null.</summary>
     protected virtual FailedResult? CheckOperation(Operation operation) => OperationRules.Check(operation, OperationLimits.Basic);

@@ -75,6 +75,8 @@ internal enum ViewOperationKind : byte
     RetainedChanges = 8,
     LeaseSurvey = 9,
     OpenViewWithinRevision = 10,
+    Weigh = 11,
+    OpenLeaseView = 12,
 }
 
 /// <summary>The byte after <see cref="OperationKind.Replica"/>.</summary>

@@ -27,6 +27,9 @@ internal static class ViewFields
         // A read that opens a view only if it is slow or its result exceeds BytesMax.
         BoundedReadOperation it => OperationCodec.Encode(
             it.Read, writer.Kind(ViewOperationKind.BoundedRead).Varint((ulong)it.BytesMax).Varint((ulong)it.SliceBytes)),
+        OpenViewOperation { Scans: [{ Lease: not 0 } scan] } it => OperationCodec.Encode(
+            scan.Source,
+            writer.Kind(ViewOperationKind.OpenLeaseView).Varint((ulong)it.SliceBytes).SignedVarint(scan.Lease).Byte((byte)scan.Field)),
         // A scan is one range or event list to stream. Field is its protobuf field number in etcd's response.
         OpenViewOperation it when it.Scans.Any(scan => scan.LaterChanges > 0) =>
             writer.Kind(ViewOperationKind.OpenViewWithinRevision).OpenView(it)
@@ -46,6 +49,7 @@ internal static class ViewFields
             .SignedVarint(it.Lease).Varint((ulong)it.Limit),
         // Reads watch events from history that is briefly retained after a compaction.
         RetainedChangesOperation it => OperationCodec.Encode(it.Changes, writer.Kind(ViewOperationKind.RetainedChanges)),
+        WeighOperation it => writer.Kind(ViewOperationKind.Weigh).List(it.Writes, static (writer, write) => writer.Bytes(write.Span)),
         _ => throw new UnreachableException($"Unknown operation type: {operation.GetType().Name}."),
     };
 
@@ -82,8 +86,12 @@ internal static class ViewFields
             case ViewOperationKind.RetainedChanges:
                 return new RetainedChangesOperation(
                     readInner(ref reader) as ChangesOperation ?? throw new EncodingException("Only changes are retained."));
+            case ViewOperationKind.Weigh:
+                return new WeighOperation(reader.List(static (ref reader) => reader.Bytes()));
+            case ViewOperationKind.OpenLeaseView:
+                return ReadOpenLeaseView(ref reader, readInner);
             case var kind:
-                throw new UnsupportedFormatException($"The kind of a view's operation must be 1 to 10. It is {kind:D}.");
+                throw new UnsupportedFormatException($"The kind of a view's operation must be 1 to 12. It is {kind:D}.");
         }
     }
 
@@ -93,6 +101,14 @@ internal static class ViewFields
     public static IReadOnlyList<ScanSize> ScanSizes(this ref ByteReader reader) =>
         reader.List(static (ref reader) => new ScanSize(reader.SignedVarint(), reader.Boolean(), reader.SignedVarint()));
 
+    public static ByteWriter WeightsResult(this ByteWriter writer, WeightsResult result) =>
+        writer.List(result.Visits, static (writer, visits) => writer.Varint((ulong)visits)).Varint((ulong)result.Totals.Keys)
+            .Varint((ulong)result.Totals.KeyBytesMax).Varint((ulong)result.Totals.EntryBytesMax).Boolean(result.Totals.HasColdValues);
+
+    public static WeightsResult WeightsResult(this ref ByteReader reader) => new(
+        reader.List(static (ref reader) => (long)reader.NonNegativeInt()),
+        new(reader.NonNegativeInt(), reader.NonNegativeInt(), reader.NonNegativeInt(), reader.Boolean()));
+
     private static ByteWriter OpenView(this ByteWriter writer, OpenViewOperation open) => writer.Varint((ulong)open.SliceBytes)
         .List(open.Scans, static (writer, scan) => OperationCodec.Encode(scan.Source, writer).Byte((byte)scan.Field));
 
@@ -100,6 +116,16 @@ internal static class ViewFields
     {
         var sliceBytes = reader.NonNegativeInt();
         return new OpenViewOperation(reader.List((ref reader) => new Scan(readInner(ref reader), reader.Byte())), sliceBytes);
+    }
+
+    private static OpenViewOperation ReadOpenLeaseView(ref ByteReader reader, ItemReader<Operation> readInner)
+    {
+        var sliceBytes = reader.NonNegativeInt();
+        var lease = reader.SignedVarint();
+        var field = reader.Byte();
+        return lease != 0 && readInner(ref reader) is RangeOperation range
+            ? new OpenViewOperation([new Scan(range, field) { Lease = lease }], sliceBytes)
+            : throw new EncodingException("The view of a lease needs the lease's id and a range.");
     }
 
     private static int NonNegativeInt(this ref ByteReader reader) => reader.Varint() is var number && number <= int.MaxValue

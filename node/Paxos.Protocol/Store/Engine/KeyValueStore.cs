@@ -41,6 +41,7 @@ public sealed partial class KeyValueStore
         reads = new KeyOperations(keys, leases, readBudget);
         leasing = new LeaseOperations(this, keys, leases);
         Values = new StoreValues(keys, arena);
+        Sizes = new CurrentSizes(keys, leases, arena, Values);
         access = new AccessCheck(AccessTable.Empty, leases);
         replication = new ReplicaEditor(this, leases);
     }
@@ -75,10 +76,14 @@ public sealed partial class KeyValueStore
     /// <summary>The key space, for importing a snapshot.</summary>
     internal KeySpace KeySpace => keys;
 
+    internal CurrentSizes Sizes { get; }
+
+    internal LeaseOperations Leasing => leasing;
+
     /// <summary>The budget of the writer. Each read in the event loop gets one of the same size.</summary>
     internal WorkBudget Budget => keys.Budget;
 
-    /// <summary>Called when the keys in the result of a write are still to be read, so that they stay readable despite compactions.</summary>
+    /// <summary>Called when the keys in a write's result are still to be read, so that they stay readable despite compactions.</summary>
     internal Action? OnOutlined { get; set; }
 
     /// <summary>Called before each compaction, so that a view can be held for calls that have not read that history yet.</summary>

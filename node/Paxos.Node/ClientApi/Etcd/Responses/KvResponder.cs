@@ -52,7 +52,7 @@ internal sealed class KvResponder(EtcdStore store, ViewOpener views, ResponseBud
 
         var truncated = new CutAnswer(operation, outline, header.Revision);
 
-        // Clients repeat no write, so its response waits for memory as long as the caller does. One that has changed keys cannot be refused.
+        // Clients repeat no write, so its response waits for memory as long as the caller does.
         Patience? patience = kind == RequestKind.Write
             ? new Patience(store.TimeLeftOf(context, WritePatienceMax), OutlastsStalls: truncated.HasWritten)
             : null;

@@ -23,7 +23,7 @@ internal sealed class ResponseBudget(MemoryShares shares, TimeProvider timeProvi
     /// The size of a slice, one chunk of a streamed response. It stays below the 85,000 bytes of the large object heap, which only full
     /// collections free.
     /// </summary>
-    public const int SliceBytes = 80 << 10;
+    public const int SliceBytes = ViewLimits.UsualSliceBytes;
 
     /// <summary>
     /// The maximum size of keys and values in a response that needs no reservation; about the web server's cost of any call.

@@ -41,6 +41,7 @@ internal static class EtcdApi
         services.AddSingleton<ViewOpener>();
         services.AddSingleton<KvResponder>();
         services.AddSingleton<WholeRanges>();
+        services.AddSingleton<LeaseResponder>();
         services.AddSingleton<KvService>();
         services.AddSingleton<WatchService>();
         services.AddSingleton<LeaseService>();

@@ -38,7 +38,7 @@ internal sealed class WaiterQueue(EtcdStore store, WatchRegistry watches, Creden
     public static RangeOperation FirstOf(ByteString name)
     {
         var range = RangeOf(name);
-        return new RangeOperation(range.From, range.RangeEnd, Limit: 1, Revision: 0, MinModRevision: 0) { SortBy = KeyField.CreateRevision };
+        return new(range.From, range.RangeEnd, Limit: 1, Revision: 0, MinModRevision: 0) { SortBy = KeyField.CreateRevision };
     }
 
     /// <summary>Returns <paramref name="lease"/>, or grants a new lease if it is 0.</summary>
