@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using System.Globalization;
 using Paxos.Cli.Local;
 using Paxos.Processes.Slowness;
 
@@ -68,14 +69,40 @@ internal sealed class ClusterNode : IDisposable
     /// <summary>The same for any thread, also during a start; null before the first.</summary>
     public int? LastProcessId { get; private set; }
 
+    /// <summary>How the last process has ended; 137 if it was killed, as the kernel does at a memory limit.</summary>
+    /// <exception cref="InvalidOperationException">It runs, or was never started.</exception>
+    public int ExitCode => Started.ExitCode;
+
     /// <summary>The log of the running process, or of the last one.</summary>
     public string Log =>
         File.Exists(directory.LogOf(layout)) ? File.ReadAllText(directory.LogOf(layout)) : string.Empty;
+
+    /// <summary>The most that the process has occupied, its program included; 0 if it has ended.</summary>
+    public long PeakMebibytes
+    {
+        get
+        {
+            try
+            {
+                var status = IsRunning ? File.ReadLines($"/proc/{ProcessId}/status") : [];
+                var peak = status.FirstOrDefault(line => line.StartsWith("VmHWM:", StringComparison.Ordinal));
+                return peak is null ? 0 : long.Parse(peak[6..^2], CultureInfo.InvariantCulture) >> 10;
+            }
+            catch (IOException)
+            {
+                // It has ended meanwhile.
+                return 0;
+            }
+        }
+    }
 
     private Process Started => process ?? throw new InvalidOperationException($"{Name} was never started.");
 
     /// <summary>Whether it has a role, alone or among others.</summary>
     public bool Holds(string role) => Role.Split(',').Contains(role);
+
+    /// <summary>Lets <see cref="PeakMebibytes"/> count from now on.</summary>
+    public void ResetPeak() => File.WriteAllText($"/proc/{ProcessId}/clear_refs", "5");
 
     public void Start()
     {

@@ -4,6 +4,7 @@
 # Parts of the tests' full names. Each list selects one suite and is excluded from another, so every test is in exactly one.
 readonly OF_RELEASES=(.Tests.Released.)
 readonly WITH_BROWSER_OR_S3=(.Tests.Observability.Pages. .SeaweedStoreTests. .MinioStoreTests.)
+readonly OF_DRAWN_LOADS=(.DrawnLoadTests.)
 readonly OF_ETCD_API=(.Tests.{Differential,Transcripts,Clients,Commands}.)
 readonly KUBERNETES_STORY=(.WholeClusterTests.)
 readonly OF_STRANGERS=(.Tests.Strangers.)
@@ -35,7 +36,7 @@ start_on_hosts() {
 # The longest come first, so that both places are in use until the end.
 start_core() {
   local processes
-  processes="Area=node&$(none_of "${OF_RELEASES[@]}" "${WITH_BROWSER_OR_S3[@]}")"
+  processes="Area=node&$(none_of "${OF_RELEASES[@]}" "${WITH_BROWSER_OR_S3[@]}" "${OF_DRAWN_LOADS[@]}")"
   ! has_tier core node || with_own_mounts start_tests processes Paxos.Node.Tests "$processes"
   ! has_tier core swarm || start swarm-engine tests/swarm/engine.sh
   ! has_tier core node || start_tests released Paxos.Node.Tests "Area=node&$(any_of "${OF_RELEASES[@]}")"
@@ -61,6 +62,7 @@ start_area_computing() {
 test_node() {
   local at_once=1
   start_tests node Paxos.Node.Tests "Area=node&$(any_of "${WITH_BROWSER_OR_S3[@]}")"
+  start_tests loads Paxos.Node.Tests "Area=node&$(any_of "${OF_DRAWN_LOADS[@]}")"
   start_tests node Paxos.Operator.Tests Area=node
   start_chaos chaos-apart --duration 30s --topology apart
   start_chaos chaos-workers --duration 30s --topology combined --no-cache --workers 16

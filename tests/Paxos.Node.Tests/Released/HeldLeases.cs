@@ -1,3 +1,4 @@
+using System.Diagnostics;
 using Grpc.Core;
 using Paxos.Processes;
 using Paxos.Processes.Slowness;
@@ -15,6 +16,8 @@ internal sealed class HeldLeases : IAsyncDisposable
 
     private readonly StoreCaller[] callers;
     private readonly long[] leases;
+    private readonly long[] renewedAt;
+    private readonly TimeSpan[] longestGaps;
     private readonly Task<int[]> renewing;
     private volatile bool isStopping;
 
@@ -22,8 +25,13 @@ internal sealed class HeldLeases : IAsyncDisposable
     {
         this.callers = callers;
         this.leases = leases;
+        renewedAt = [.. leases.Select(_ => Stopwatch.GetTimestamp())];
+        longestGaps = new TimeSpan[leases.Length];
         renewing = Task.WhenAll(leases.Select(RenewAsync));
     }
+
+    /// <summary>The longest time for which a lease has had no acknowledged renewal, up to now.</summary>
+    public TimeSpan LongestGap => renewedAt.Select(time => Stopwatch.GetElapsedTime(time)).Concat(longestGaps).Max();
 
     /// <summary>Grants a lease at each client node.</summary>
     public static async Task<HeldLeases> GrantAsync(IReadOnlyList<StoreClient> clients)
@@ -62,8 +70,9 @@ internal sealed class HeldLeases : IAsyncDisposable
 
     private static string KeyOf(long lease) => $"held/{lease}";
 
-    private async Task<int> RenewAsync(long lease, int endpoint)
+    private async Task<int> RenewAsync(long lease, int index)
     {
+        var endpoint = index;
         var renewals = 0;
         while (!isStopping)
         {
@@ -71,6 +80,8 @@ internal sealed class HeldLeases : IAsyncDisposable
             {
                 Assert.True(await callers[endpoint].KeepAliveAsync(lease), $"Lease {lease:x} expired after {renewals} renewals.");
                 renewals++;
+                longestGaps[index] = new[] { longestGaps[index], Stopwatch.GetElapsedTime(renewedAt[index]) }.Max();
+                renewedAt[index] = Stopwatch.GetTimestamp();
             }
             catch (Exception failure) when (failure is RpcException or IOException)
             {

@@ -1,4 +1,3 @@
-using System.Globalization;
 using System.Net;
 using Google.Protobuf;
 using Grpc.Core;
@@ -32,10 +31,8 @@ internal sealed class CrowdedNode : IAsyncDisposable
 
     public StoreClient Client => cluster.Clients[0];
 
-    /// <summary>The most that the process has occupied, its program included; 0 if it has ended.</summary>
-    public long PeakMebibytes => !Node.IsRunning ? 0 : long.Parse(
-        File.ReadLines($"/proc/{Node.ProcessId}/status").First(line => line.StartsWith("VmHWM:", StringComparison.Ordinal))[6..^2],
-        CultureInfo.InvariantCulture) >> 10;
+    /// <inheritdoc cref="ClusterNode.PeakMebibytes"/>
+    public long PeakMebibytes => Node.PeakMebibytes;
 
     public async Task StartAsync()
     {
