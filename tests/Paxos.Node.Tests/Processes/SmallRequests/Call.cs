@@ -41,8 +41,9 @@ internal sealed record Call(MethodDescriptor Method, IMessage Request, long Byte
         "Compact" => "kv/compaction",
         "Watch" => "watch",
         "MemberList" => "cluster/member/list",
-        var name => $"{Method.Service.Name}/{name.Replace(Method.Service.Name == "Lock" ? "/" : Method.Service.Name, "")}"
-            .ToLowerInvariant(),
+        "AuthStatus" => "auth/status",
+        var name when Method.Service == Lease.Descriptor => $"lease/{name["Lease".Length..]}".ToLowerInvariant(),
+        var name => $"{Method.Service.Name}/{name}".ToLowerInvariant(),
     };
 
     /// <summary>A call of the method that has these types of request and response.</summary>

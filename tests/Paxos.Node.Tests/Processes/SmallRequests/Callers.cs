@@ -193,5 +193,6 @@ internal sealed class Callers : IDisposable
         return await work;
     }
 
-    private sealed record Caller(int Number, int Node, HttpMessageInvoker Http, bool PrefersJson, Manner Manner, Tally Tally, Random Random);
+    private sealed record Caller(
+        int Number, int Node, HttpMessageInvoker Http, bool PrefersJson, Manner Manner, Tally Tally, Random Random);
 }

@@ -12,7 +12,8 @@ internal sealed record Kind(string Name, Func<Operations, Call> Draw)
     public static Kind Queue { get; } =
         new("queue", draw => draw.Marked(null, draw.Sorted(SortTarget.Create, SortOrder.Ascend))) { FollowsEmptyPoll = true };
 
-    public static IReadOnlyList<Kind> All { get; } = [.. OfReads(), .. OfTransactions(), .. OfWrites(), .. OfLeases(), .. Others(), .. Own()];
+    public static IReadOnlyList<Kind> All { get; } =
+        [.. OfReads(), .. OfTransactions(), .. OfWrites(), .. OfLeases(), .. Others(), .. Own()];
 
     /// <summary>What its calls use up. Such a kind is in no mix, where it would change the results of the others.</summary>
     public Parts Consumes { get; init; }
@@ -112,8 +113,8 @@ internal sealed record Kind(string Name, Func<Operations, Call> Draw)
         new("hash", draw => draw.Pick(
             Call.Of<HashResponse>(new HashRequest()),
             Call.Of<HashKVResponse>(new HashKVRequest { Revision = draw.Pick(0, draw.Store.OldRevision) }))),
-        new("snapshot", _ =>
-            Call.OfStream<SnapshotResponse>(new SnapshotRequest(), 4 << 20, parts => Assert.NotEmpty(parts[0].Blob)) with { IsEndless = true }),
+        new("snapshot", _ => Call.OfStream<SnapshotResponse>(
+            new SnapshotRequest(), 4 << 20, parts => Assert.NotEmpty(parts[0].Blob)) with { IsEndless = true }),
         new("status", draw => draw.Pick(
             Call.Of<StatusResponse>(new StatusRequest(), 0, status => Assert.NotEmpty(status.Version)),
             Call.Of<MemberListResponse>(new MemberListRequest(), 0, list => Assert.NotEmpty(list.Members)),
@@ -150,7 +151,8 @@ internal sealed record Kind(string Name, Func<Operations, Call> Draw)
         new("own-write", draw => draw.Pick(
             Call.Of<Protos.WriteResponse>(new Protos.AppendRequest { Value = draw.OwnKey }),
             Call.Of<Protos.WriteResponse>(new Protos.PutRequest { Key = draw.OwnKey }),
-            Call.Of<Protos.DeleteRangeResponse>(new Protos.DeleteRangeRequest { Key = draw.OwnKey }, 0, it => Assert.Equal(0, it.Deleted)))),
+            Call.Of<Protos.DeleteRangeResponse>(
+                new Protos.DeleteRangeRequest { Key = draw.OwnKey }, 0, it => Assert.Equal(0, it.Deleted)))),
         new("own-browse", draw => draw.Pick(
             Call.Of<Protos.ListKeysResponse>(new Protos.ListKeysRequest { Search = Bytes("absent") }, 0, list => Assert.Empty(list.Rows)),
             Call.Of<Protos.ListKeysResponse>(new Protos.ListKeysRequest(), 0, list => Assert.NotEmpty(list.Rows)),

@@ -21,7 +21,8 @@ internal sealed class LimitedNodes : IAsyncDisposable
     {
         var nodes = layout == Layout.Combined ? ClusterShape.PlaceCombined(3) : new ClusterShape().Place();
         Cluster = new ProcessCluster(
-            Directory.CreateTempSubdirectory("paxos-cluster-").FullName, [.. nodes.Select(node => new NodePlace(node, "127.0.0.1", program))]);
+            Directory.CreateTempSubdirectory("paxos-cluster-").FullName,
+            [.. nodes.Select(node => new NodePlace(node, "127.0.0.1", program))]);
         Use(program);
     }
 
@@ -31,7 +32,7 @@ internal sealed class LimitedNodes : IAsyncDisposable
     public IReadOnlyList<string> Ended =>
         [.. Cluster.Nodes.Where(node => !node.IsRunning).Select(node => $"{node.Name} has ended with {node.ExitCode}: {node.LogTail(1)}")];
 
-    /// <summary>Whether the kernel enforces the limit. That takes root, and a native program: a compiler does not fit beside the heap.</summary>
+    /// <summary>Whether the kernel enforces the limit. That takes root, and a native program, for which the heap leaves room.</summary>
     public static bool HasCgroups(string program) => Environment.IsPrivilegedProcess && !File.Exists($"{program}.dll");
 
     /// <summary>Sets the program of each node's next start.</summary>

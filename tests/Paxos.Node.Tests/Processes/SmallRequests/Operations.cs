@@ -218,9 +218,10 @@ internal sealed record Operations(DrawnStore Store, Random Random, string Name, 
         Assert.Equal(keys, pairs.Count);
         foreach (var (index, pair) in pairs.Index())
         {
-            if (pair.Key != set[first + index] || pair.Value != (keysOnly ? ByteString.Empty : Store.ValueOf(set, first + index, pair.Version)))
+            var (key, value) = (set[first + index], keysOnly ? ByteString.Empty : Store.ValueOf(set, first + index, pair.Version));
+            if (pair.Key != key || pair.Value != value)
             {
-                Assert.Fail($"In the place of {set[first + index].ToStringUtf8()} is {pair.Key.ToStringUtf8()} with {pair.Value.Length} B.");
+                Assert.Fail($"In the place of {key.ToStringUtf8()} is {pair.Key.ToStringUtf8()} with {pair.Value.Length} bytes.");
             }
         }
     }

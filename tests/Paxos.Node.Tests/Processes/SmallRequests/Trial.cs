@@ -47,7 +47,8 @@ internal sealed class Trial(Layout layout, int seed, ITestOutputHelper output)
         if (found.Count > 0)
         {
             findings.AddRange(found);
-            findings.Add($"  Repeat: {(TestRun.IsLong ? "PAXOS_LONG_TESTS=1 " : "")}PAXOS_SEED={seed} {Phase.Variable}={string.Join(',', cause)} "
+            findings.Add($"  Repeat: {(TestRun.IsLong ? "PAXOS_LONG_TESTS=1 " : "")}PAXOS_SEED={seed} "
+                + $"{Phase.Variable}={string.Join(',', cause)} "
                 + $"dotnet test tests/Paxos.Node.Tests -c Release --filter SmallRequestTests.{layout}");
             found.ToList().ForEach(finding => Print($"  FAILED {finding}"));
         }
@@ -153,7 +154,7 @@ internal sealed class Trial(Layout layout, int seed, ITestOutputHelper output)
         int Sum(Outcome outcome) => tallies.Sum(tally => tally[outcome]);
         Print($"  {Sum(Outcome.Answered)} answered, {Sum(Outcome.Refused)} refused, {Sum(Outcome.TimedOut)} timed out, "
             + $"{Sum(Outcome.Left)} left, {Sum(Outcome.Failed)} failed; {figures}");
-        foreach (var tally in tallies.OrderByDescending(tally => tally[Outcome.TimedOut]).ThenByDescending(it => it[Outcome.Refused]).Take(3))
+        foreach (var tally in tallies.OrderByDescending(tally => (tally[Outcome.TimedOut], tally[Outcome.Refused])).Take(3))
         {
             tally.Reasons.ToList().ForEach(reason => Print($"    {tally.Kind.Name}: {reason}"));
         }
