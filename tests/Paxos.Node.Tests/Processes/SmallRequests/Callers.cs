@@ -164,6 +164,12 @@ internal sealed class Callers : IDisposable
                 : (Outcome.Failed, $"the call broke: {failure.GetBaseException().Message}");
         }
 
+        // This also finds false timeouts of calls without a marker.
+        if (outcome == Outcome.TimedOut && Stopwatch.GetElapsedTime(sentAt) < Markers.Promptly)
+        {
+            (outcome, reason) = (Outcome.Failed, $"a timeout before its time: {reason}");
+        }
+
         if (call.Marker is { } marker)
         {
             caller.Tally.Add(new MarkedCall(marker, caller.Node, sentAt, outcome));

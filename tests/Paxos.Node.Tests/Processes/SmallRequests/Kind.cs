@@ -59,8 +59,9 @@ internal sealed record Kind(string Name, Func<Operations, Call> Draw)
     private static IEnumerable<Kind> OfWrites() =>
     [
         new("put", draw => Operations.Put(draw.OwnKey).Alone()),
-        new("put-keep", draw => draw.Touch(draw.Store.Large, draw.Random.Next(draw.Store.Large.Count)).Alone()),
-        new("txn-keep", draw =>
+        new("put-keep", draw => draw.TouchLarge().Alone()),
+        new("txn-keep-large", draw => draw.Marked(null, draw.TouchLarge())),
+        new("txn-keep-medium", draw =>
         {
             var first = draw.Random.Next(draw.Store.Medium.Count - 20);
             return draw.Marked(null, [.. Enumerable.Range(first, 20).Select(number => draw.Touch(draw.Store.Medium, number))]);
@@ -100,12 +101,9 @@ internal sealed record Kind(string Name, Func<Operations, Call> Draw)
             new CampaignRequest { Name = Bytes($"elections/{draw.Name}"), Lease = OwnLease(draw) },
             0,
             won => Assert.Equal(OwnLease(draw), won.Leader.Lease))),
-        new("election-leader", draw =>
-        {
-            var set = draw.Pick(draw.Store.Large, draw.Store.Wide);
-            return Call.Of<LeaderResponse>(
-                new LeaderRequest { Name = Bytes(set.Prefix) }, set.ValueBytes, it => draw.Store.Check(set, it.Kv.Key, it.Kv.Value));
-        }),
+        new("election-leader", draw => Leader(draw, draw.Pick(draw.Store.Large, draw.Store.Wide))),
+        new("election-observe", draw =>
+            Leader(draw, draw.Store.Large) with { Method = Election.Descriptor.FindMethodByName("Observe"), IsEndless = true }),
     ];
 
     private static IEnumerable<Kind> Others() =>
@@ -113,8 +111,11 @@ internal sealed record Kind(string Name, Func<Operations, Call> Draw)
         new("hash", draw => draw.Pick(
             Call.Of<HashResponse>(new HashRequest()),
             Call.Of<HashKVResponse>(new HashKVRequest { Revision = draw.Pick(0, draw.Store.OldRevision) }))),
-        new("snapshot", _ => Call.OfStream<SnapshotResponse>(
-            new SnapshotRequest(), 4 << 20, parts => Assert.NotEmpty(parts[0].Blob)) with { IsEndless = true }),
+        new("snapshot", _ =>
+        {
+            var call = Call.OfStream<SnapshotResponse>(new SnapshotRequest(), 4 << 20, parts => Assert.NotEmpty(parts[0].Blob));
+            return call with { IsEndless = true };
+        }),
         new("status", draw => draw.Pick(
             Call.Of<StatusResponse>(new StatusRequest(), 0, status => Assert.NotEmpty(status.Version)),
             Call.Of<MemberListResponse>(new MemberListRequest(), 0, list => Assert.NotEmpty(list.Members)),
@@ -184,10 +185,16 @@ internal sealed record Kind(string Name, Func<Operations, Call> Draw)
         Then = held => Call.Of<UnlockResponse>(new UnlockRequest { Key = ((LockResponse)held).Key }),
     };
 
-    private static Call Watch(KeySet set, long from, long bytes, Action<List<Event>> check) => Call.OfStream<WatchResponse>(
-        new WatchRequest { CreateRequest = new() { Key = set.Start, RangeEnd = set.End, StartRevision = from, PrevKv = true } },
-        bytes,
-        responses => check([.. responses.SelectMany(response => response.Events)])) with { IsEndless = true };
+    private static Call Leader(Operations draw, KeySet set) => Call.Of<LeaderResponse>(
+        new LeaderRequest { Name = Bytes(set.Prefix) }, set.ValueBytes, leader => draw.Store.Check(set, leader.Kv.Key, leader.Kv.Value));
+
+    private static Call Watch(KeySet set, long from, long bytes, Action<List<Event>> check)
+    {
+        var create = new WatchCreateRequest { Key = set.Start, RangeEnd = set.End, StartRevision = from, PrevKv = true };
+        var request = new WatchRequest { CreateRequest = create };
+        var call = Call.OfStream<WatchResponse>(request, bytes, responses => check([.. responses.SelectMany(response => response.Events)]));
+        return call with { IsEndless = true };
+    }
 
     private static Call WatchHistory(Operations draw)
     {

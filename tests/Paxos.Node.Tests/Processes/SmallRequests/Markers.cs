@@ -12,8 +12,8 @@ internal sealed class Markers : IAsyncDisposable
 {
     public const string Prefix = "markers";
 
-    // Half of a request's timeout. A busy machine shows a marker later and ends no timeout sooner, so it cannot cause a finding.
-    private static readonly TimeSpan Promptly = TimeSpan.FromSeconds(3.5);
+    /// <summary>Half of a request's timeout. A busy machine shows a marker later and a timeout no sooner, so it fails nothing.</summary>
+    public static readonly TimeSpan Promptly = TimeSpan.FromSeconds(3.5);
 
     private readonly ConcurrentDictionary<ByteString, long> seenAt = [];
     private readonly StoreClient client;

@@ -1,4 +1,5 @@
 using Google.Protobuf;
+using Google.Protobuf.Collections;
 using Paxos.Node.Protos.Etcd;
 using static Paxos.Node.Protos.Etcd.Compare.Types;
 using static Paxos.Node.Protos.Etcd.RangeRequest.Types;
@@ -138,6 +139,8 @@ internal sealed record Operations(DrawnStore Store, Random Random, string Name, 
         set.ValueBytes,
         result => Store.Check(set, result.ResponsePut.PrevKv.Key, result.ResponsePut.PrevKv.Value));
 
+    public Operation TouchLarge() => Touch(Store.Large, Random.Next(Store.Large.Count));
+
     /// <summary>Empties a large value and returns it, unless another caller was first.</summary>
     public Operation Replace() => new(
         new() { RequestPut = new() { Key = Store.Large[Caller % Store.Large.Count], PrevKv = true } },
@@ -213,7 +216,7 @@ internal sealed record Operations(DrawnStore Store, Random Random, string Name, 
             CheckKeys(set, result.ResponseRange.Kvs, first, keys, request.KeysOnly);
         });
 
-    private void CheckKeys(KeySet set, IReadOnlyList<KeyValue> pairs, int first, int keys, bool keysOnly)
+    private void CheckKeys(KeySet set, RepeatedField<KeyValue> pairs, int first, int keys, bool keysOnly)
     {
         Assert.Equal(keys, pairs.Count);
         foreach (var (index, pair) in pairs.Index())

@@ -33,7 +33,7 @@ internal sealed class ResponseReader(Call call, bool isJson, bool keepsAll)
 
     public long Bytes { get; private set; }
 
-    /// <summary>Whether <see cref="Parse"/> has all messages.</summary>
+    /// <summary>Whether <see cref="Parse()"/> has all messages.</summary>
     public bool HasAll => messages.Count == ended;
 
     /// <summary>Base64 has four bytes for three.</summary>

@@ -1,4 +1,5 @@
 using System.Collections.Concurrent;
+using System.Diagnostics;
 using System.Text.RegularExpressions;
 using Google.Protobuf;
 using Grpc.Core;
@@ -29,6 +30,7 @@ internal sealed partial class Tally(Kind kind)
 {
     // Later large responses are only measured.
     private const int SamplesMax = 4;
+    private const int ReasonLengthMax = 400;
 
     private readonly ConcurrentDictionary<(Outcome Outcome, string Reason), (int Count, string Example)> outcomes = [];
     private readonly ConcurrentQueue<(Call Call, ResponseReader Response)> samples = [];
@@ -40,6 +42,9 @@ internal sealed partial class Tally(Kind kind)
 
     public bool HasAnswer => hasAnswer;
 
+    /// <summary>The timestamp of its last outcome.</summary>
+    public long EndedAt { get; private set; }
+
     /// <summary>The most frequent reasons for which calls were not answered.</summary>
     public IEnumerable<string> Reasons => outcomes.Where(entry => entry.Key.Outcome is Outcome.Refused or Outcome.TimedOut)
         .OrderByDescending(entry => entry.Value.Count).Take(2).Select(entry => $"{entry.Value.Count} × {entry.Value.Example}");
@@ -50,9 +55,12 @@ internal sealed partial class Tally(Kind kind)
     {
         StatusCode.OK => Outcome.Answered,
         StatusCode.DeadlineExceeded => Outcome.TimedOut,
-        StatusCode.Unavailable when status.Detail.Contains("timed out", StringComparison.Ordinal) => Outcome.TimedOut,
+        _ when status.Detail.Contains("request timed out", StringComparison.Ordinal) => Outcome.TimedOut,
         _ when status.Detail.Contains("was executed", StringComparison.Ordinal) => Outcome.Failed,
         StatusCode.Unavailable or StatusCode.ResourceExhausted => Outcome.Refused,
+
+        // As in etcd, locks and elections pass on the words of an error, and not its code.
+        StatusCode.Unknown when Refusal().IsMatch(status.Detail) => Outcome.Refused,
 
         // A store that fills up compacts by itself.
         StatusCode.OutOfRange when status.Detail.Contains("compacted", StringComparison.Ordinal) => Outcome.Refused,
@@ -69,7 +77,8 @@ internal sealed partial class Tally(Kind kind)
             hasAnswer = true;
         }
 
-        var example = reason.ReplaceLineEndings(" ") is { Length: > 400 } line ? line[..400] : reason.ReplaceLineEndings(" ");
+        EndedAt = Stopwatch.GetTimestamp();
+        var example = reason[..Math.Min(reason.Length, ReasonLengthMax)].ReplaceLineEndings(" ");
         outcomes.AddOrUpdate((outcome, Number().Replace(example, "")), (1, example), (_, known) => (known.Count + 1, known.Example));
     }
 
@@ -122,4 +131,7 @@ internal sealed partial class Tally(Kind kind)
 
     [GeneratedRegex(@"\d+")]
     private static partial Regex Number();
+
+    [GeneratedRegex("etcdserver: (too many|no leader)")]
+    private static partial Regex Refusal();
 }

@@ -42,7 +42,7 @@ internal sealed class Trial(Layout layout, int seed, ITestOutputHelper output)
 
     private void Print(string line) => output.WriteLine($"[{clock.Elapsed.TotalSeconds,5:0.0} s] {line}");
 
-    private void Report(IEnumerable<Phase> cause, IReadOnlyList<string> found)
+    private void Report(IEnumerable<Phase> cause, List<string> found)
     {
         if (found.Count > 0)
         {
@@ -50,7 +50,7 @@ internal sealed class Trial(Layout layout, int seed, ITestOutputHelper output)
             findings.Add($"  Repeat: {(TestRun.IsLong ? "PAXOS_LONG_TESTS=1 " : "")}PAXOS_SEED={seed} "
                 + $"{Phase.Variable}={string.Join(',', cause)} "
                 + $"dotnet test tests/Paxos.Node.Tests -c Release --filter SmallRequestTests.{layout}");
-            found.ToList().ForEach(finding => Print($"  FAILED {finding}"));
+            found.ForEach(finding => Print($"  FAILED {finding}"));
         }
     }
 
@@ -153,7 +153,8 @@ internal sealed class Trial(Layout layout, int seed, ITestOutputHelper output)
     {
         int Sum(Outcome outcome) => tallies.Sum(tally => tally[outcome]);
         Print($"  {Sum(Outcome.Answered)} answered, {Sum(Outcome.Refused)} refused, {Sum(Outcome.TimedOut)} timed out, "
-            + $"{Sum(Outcome.Left)} left, {Sum(Outcome.Failed)} failed; {figures}");
+            + $"{Sum(Outcome.Left)} left, {Sum(Outcome.Failed)} failed; {figures}"
+            + (tallies.Count > 1 ? $"; {tallies.MaxBy(tally => tally.EndedAt)!.Kind.Name} took longest" : ""));
         foreach (var tally in tallies.OrderByDescending(tally => (tally[Outcome.TimedOut], tally[Outcome.Refused])).Take(3))
         {
             tally.Reasons.ToList().ForEach(reason => Print($"    {tally.Kind.Name}: {reason}"));
