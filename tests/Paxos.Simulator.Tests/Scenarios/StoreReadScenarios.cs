@@ -56,9 +56,9 @@ public sealed class StoreReadScenarios
     public void A_heavy_write_comes_back_unstored_and_only_a_learner_in_another_process_is_asked(bool isCombined)
     {
         using var cluster = Start(isCombined, out var client, out var learner);
-        Ask(cluster, client, new PutOperation(Bytes("a"), new byte[200_000]), RequestKind.Write);
-        var swap = Put("a", "1") with { ReturnsPrevious = true };
-        var request = new ClientRequest(0, RoleFixture.Encoded(swap), RequestKind.Write, 5_000) { Weighable = swap, Visits = 1 };
+        Ask(cluster, client, new PutOperation(Bytes("a"), new byte[30_000]), RequestKind.Write);
+        var touch = Put("a", "") with { KeepsValue = true };
+        var request = new ClientRequest(0, RoleFixture.Encoded(touch), RequestKind.Write, 5_000) { Weighable = touch, Visits = 1 };
         var revision = learner.Store.Revision;
 
         var refusal = cluster.Await(cluster.Send(client, request));
