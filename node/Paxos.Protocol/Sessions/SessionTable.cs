@@ -186,7 +186,9 @@ public sealed class SessionTable
 
     /// <summary>What a client node gets when it asks again for a response of an existing session.</summary>
     internal ReadOnlyMemory<byte> ResponseFor(Awaiter awaiter, CommandKey key, ReadOnlyMemory<byte> recorded) =>
-        awaiter == Awaiter.ReadsOutlines && sessions[key.Session].TryGetSubstitute(key.Sequence, out var substitute) ? substitute : recorded;
+        awaiter == Awaiter.ReadsOutlines && sessions[key.Session].TryGetSubstitute(key.Sequence, out var substitute)
+            ? substitute
+            : recorded;
 
     /// <summary>
     /// The responses from <paramref name="ackedBelow"/> on, in order; none if the session does not exist. A learner sends them again when a

@@ -83,7 +83,7 @@ public sealed partial class KeyValueStore
     /// <summary>The budget of the writer. Each read in the event loop gets one of the same size.</summary>
     internal WorkBudget Budget => keys.Budget;
 
-    /// <summary>Called when the keys in the result of a write are still to be read, so that they stay readable despite compactions.</summary>
+    /// <summary>Called when the keys in a write's result are still to be read, so that they stay readable despite compactions.</summary>
     internal Action? OnOutlined { get; set; }
 
     /// <summary>Called before each compaction, so that a view can be held for calls that have not read that history yet.</summary>

@@ -86,7 +86,7 @@ public sealed class CutAnswer
 
     private static bool Overlap(KeyRange one, KeyRange other) => one.Contains(other.From.Span) || other.Contains(one.From.Span);
 
-    private static RangeOperation AllOf(ReadOnlyMemory<byte> key, ReadOnlyMemory<byte> rangeEnd, long revision) =>
+    private static RangeOperation AllOf(ReadOnlyMemory<byte> key, ReadOnlyMemory<byte> rangeEnd, long revision = 0) =>
         new(key, rangeEnd, Limit: 0, revision, MinModRevision: 0);
 
     private OperationResult Complete(Operation inner, OperationResult innerResult, Func<Scan, RangeResult> read)
@@ -103,7 +103,7 @@ public sealed class CutAnswer
                 written with { Previous = ReadPrevious(put.Key, read) },
             (CompareAndSetOperation compare, CompareAndSetResult compared) => compared with { Current = ReadPrevious(compare.Key, read) },
             (DeleteRangeOperation delete, DeletedResult deleted) when IsTruncated(delete, deleted) =>
-                deleted with { Previous = read(ScanHere(AllOf(delete.Key, delete.RangeEnd, revision: 0), Scan.DeletedKeysField)).KeyValues },
+                deleted with { Previous = read(ScanHere(AllOf(delete.Key, delete.RangeEnd), Scan.DeletedKeysField)).KeyValues },
             (RangeOperation range, RangeResult cut) when IsTruncated(range, cut) =>
                 read(ScanHere(range, Scan.KeysField)) with { Revision = cut.Revision },
             _ => innerResult,

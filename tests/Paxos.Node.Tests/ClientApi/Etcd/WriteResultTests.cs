@@ -42,7 +42,8 @@ public sealed class WriteResultTests
         {
             "fast" => await port.Kv.PutAsync(put),
             "compressed" => await port.Kv.PutAsync(put, new Metadata { { "grpc-internal-encoding-request", "gzip" } }),
-            _ => PutResponse.Parser.ParseJson(await (await http.PostAsync("/v3/kv/put", new StringContent($"{put}"))).Content.ReadAsStringAsync()),
+            _ => PutResponse.Parser.ParseJson(
+                await (await http.PostAsync("/v3/kv/put", new StringContent($"{put}"))).Content.ReadAsStringAsync()),
         };
 
         Assert.Equal((3, 2, Large), (response.Header.Revision, response.PrevKv.ModRevision, response.PrevKv.Value.ToStringUtf8()));
@@ -85,7 +86,8 @@ public sealed class WriteResultTests
         await using var port = await StartAsync(services => services.AddSingleton(Shares));
         await LargeResponseTests.FillAsync(port, scale: 3);
         await port.PutAsync("single", Large);
-        using var crowded = GrpcChannel.ForAddress(port.Address, new() { HttpHandler = new SocketsHttpHandler(), DisposeHttpClient = true });
+        using var crowded =
+            GrpcChannel.ForAddress(port.Address, new() { HttpHandler = new SocketsHttpHandler(), DisposeHttpClient = true });
         var kv = new KV.KVClient(crowded);
         var all = new RangeRequest { Key = Key, RangeEnd = Bytes("l") };
         using var first = kv.RangeStream(all);
