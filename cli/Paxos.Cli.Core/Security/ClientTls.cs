@@ -115,12 +115,9 @@ internal sealed class ClientTls(SecretFile? authorities = null, SecretFile? cert
     private SslClientAuthenticationOptions CreateOptions(Action<string?> reportProblem)
     {
         var current = material = material.Refresh();
-        var policy = CertificateChain.CreatePolicy();
-        policy.ApplicationPolicy.Add(CertificateChain.ServerUsage);
-        policy.TrustMode = current.Authorities is null ? X509ChainTrustMode.System : policy.TrustMode;
         return new()
         {
-            CertificateChainPolicy = policy,
+            CertificateChainPolicy = CertificateChain.CreatePolicy(),
             ClientCertificateContext = current.Context,
 
             // A resumed session would keep the certificates that it began with.
@@ -143,21 +140,17 @@ internal sealed class ClientTls(SecretFile? authorities = null, SecretFile? cert
     private string? CheckUri(X509Certificate2 server) =>
         new CertificateFacts(server).Profile.Uris.Contains(ServerUri) ? null : $"its certificate lacks the URI {ServerUri}";
 
-    // Without configured CAs, the handshake's own chain is used, which was built with the system's CAs.
     private string? CheckChain(X509Certificate2 leaf, X509Chain presented, X509Certificate2Collection? trusted)
     {
         var intermediates = presented.ChainPolicy.ExtraStore;
-        var usage = CertificateChain.ServerUsage;
-        var chainErrors = trusted is null
-            ? presented.ChainStatus.Aggregate(X509ChainStatusFlags.NoError, (all, status) => all | status.Status)
-            : CertificateChain.Find(leaf, intermediates, trusted, usage, DateTimeOffset.UtcNow).Faults;
+        var cas = trusted ?? CertificateChain.SystemCas;
+        var chainErrors = CertificateChain.Find(leaf, intermediates, cas, CertificateChain.ServerUsage, DateTimeOffset.UtcNow).Faults;
         if (chainErrors == X509ChainStatusFlags.NoError)
         {
             return null;
         }
 
-        const X509ChainStatusFlags UntrustedIssuer =
-            X509ChainStatusFlags.PartialChain | X509ChainStatusFlags.UntrustedRoot | X509ChainStatusFlags.NotSignatureValid;
+        const X509ChainStatusFlags UntrustedIssuer = X509ChainStatusFlags.PartialChain | X509ChainStatusFlags.NotSignatureValid;
         var server = new CertificateFacts(leaf);
         var problem = (chainErrors & UntrustedIssuer) != 0
             ? $"was issued by {Quote(server.Issuer)}, whose root is not in {material.AuthoritiesFile?.ToString() ?? "the system's CAs"}; "
@@ -168,7 +161,7 @@ internal sealed class ClientTls(SecretFile? authorities = null, SecretFile? cert
 
     private string? CheckName(X509Certificate2 server, string host)
     {
-        if (server.MatchesHostname(host, allowWildcards: true, allowCommonName: false))
+        if (CertificateChain.IsValidFor(server, host))
         {
             return null;
         }

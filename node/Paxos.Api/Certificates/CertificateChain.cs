@@ -18,6 +18,15 @@ public sealed record CertificateChain(IReadOnlyList<X509Certificate2> Certificat
 
     private const X509ChainStatusFlags DateOrUsageFaults = X509ChainStatusFlags.NotTimeValid | X509ChainStatusFlags.NotValidForUsage;
 
+    private static readonly Lazy<X509Certificate2Collection> SystemStore = new(() =>
+    {
+        using var store = new X509Store(StoreName.Root, StoreLocation.LocalMachine, OpenFlags.ReadOnly);
+        return store.Certificates;
+    });
+
+    /// <summary>The CAs that the system trusts. As in Go, they are read once.</summary>
+    public static X509Certificate2Collection SystemCas => SystemStore.Value;
+
     public static Oid ServerUsage { get; } = new("1.3.6.1.5.5.7.3.1", "serverAuth");
 
     public static Oid ClientUsage { get; } = new("1.3.6.1.5.5.7.3.2", "clientAuth");
@@ -43,13 +52,13 @@ public sealed record CertificateChain(IReadOnlyList<X509Certificate2> Certificat
         {
             if (trusted.Any(one => IsSame(one, path[^1])))
             {
-                var found = new CertificateChain(path, Check(path, usage, now));
+                var found = new CertificateChain(path, ChainRules.Check(path, usage, now));
                 best = found.IsValid || !best.IsSigned ? found : best;
                 continue;
             }
 
             var issuers = trusted.Concat(intermediates).Where(one =>
-                one.Subject.Equals(path[^1].Issuer, StringComparison.OrdinalIgnoreCase) && !path.Any(used => IsSame(used, one)));
+                one.SubjectName.RawData.SequenceEqual(path[^1].IssuerName.RawData) && !path.Any(used => IsSame(used, one)));
             foreach (var issuer in issuers.TakeWhile(_ => ++issuersTried <= IssuersMax))
             {
                 paths.Enqueue([.. path, issuer]);
@@ -77,50 +86,35 @@ public sealed record CertificateChain(IReadOnlyList<X509Certificate2> Certificat
         return policy;
     }
 
+    /// <summary>Whether one of a certificate's alternative names matches a host name or an IP address.</summary>
+    public static bool IsValidFor(X509Certificate2 leaf, string host) => GeneralName.AlternativesOf(leaf).Any(name => name.Matches(host));
+
     /// <summary>Makes a client accept only servers with a matching host name and a valid chain to a trusted certificate.</summary>
-    public static void TrustOnly(SslClientAuthenticationOptions options, X509Certificate2Collection trusted, TimeProvider timeProvider)
+    /// <param name="trusted">Null: the system's CAs.</param>
+    public static void TrustOnly(SslClientAuthenticationOptions options, X509Certificate2Collection? trusted, TimeProvider timeProvider)
     {
         options.CertificateChainPolicy = CreatePolicy();
-        options.RemoteCertificateValidationCallback = (_, presented, chain, errors) =>
+        options.RemoteCertificateValidationCallback = (stream, presented, sent, errors) =>
         {
-            errors &= ~SslPolicyErrors.RemoteCertificateChainErrors;
-            var faults = presented is X509Certificate2 leaf
-                ? Find(leaf, chain?.ChainPolicy.ExtraStore ?? [], trusted, ServerUsage, timeProvider.GetUtcNow()).Faults
-                : X509ChainStatusFlags.PartialChain;
+            if (presented is not X509Certificate2 leaf)
+            {
+                return false;
+            }
+
+            var chain = Find(leaf, sent?.ChainPolicy.ExtraStore ?? [], trusted ?? SystemCas, ServerUsage, timeProvider.GetUtcNow());
+
+            // The runtime falls back to the common name, as the Go of etcd 3.4 did. Name constraints do not bind that, so they forbid it.
+            var isNamed = leaf.Extensions[GeneralName.AlternativesOid] is null
+                ? !errors.HasFlag(SslPolicyErrors.RemoteCertificateNameMismatch)
+                    && chain.Certificates.All(one => one.Extensions[NameConstraints.ExtensionOid] is null)
+                : IsValidFor(leaf, ((SslStream)stream).TargetHostName);
 
             // Returning false would lose the reason.
-            return errors == SslPolicyErrors.None && faults == X509ChainStatusFlags.NoError ? true : throw new AuthenticationException(
-                $"The remote certificate is invalid: {(errors == SslPolicyErrors.None ? faults.ToString() : errors.ToString())}.");
+            return isNamed && chain.IsValid ? true : throw new AuthenticationException(
+                $"The remote certificate is invalid: {(isNamed ? $"{chain.Faults}" : $"{SslPolicyErrors.RemoteCertificateNameMismatch}")}.");
         };
     }
 
-    private static bool IsSame(X509Certificate2 one, X509Certificate2 other) =>
+    internal static bool IsSame(X509Certificate2 one, X509Certificate2 other) =>
         one.RawDataMemory.Span.SequenceEqual(other.RawDataMemory.Span);
-
-    // The runtime checks signatures, constraints and usages. It gets no other certificates, so it cannot build a different chain.
-    private static X509ChainStatusFlags Check(X509Certificate2[] path, Oid? usage, DateTimeOffset? now)
-    {
-        using var chain = new X509Chain { ChainPolicy = CreatePolicy() };
-        chain.ChainPolicy.CustomTrustStore.Add(path[^1]);
-        chain.ChainPolicy.ExtraStore.AddRange(path[1..]);
-        if (usage is not null)
-        {
-            chain.ChainPolicy.ApplicationPolicy.Add(usage);
-        }
-
-        chain.Build(path[0]);
-        var elements = chain.ChainElements.ToList();
-        var faults = elements.SelectMany(element => element.ChainElementStatus)
-            .Aggregate(X509ChainStatusFlags.NoError, (all, status) => all | status.Status)
-            & ~(X509ChainStatusFlags.PartialChain | X509ChainStatusFlags.NotTimeValid);
-        if (elements.Count != path.Length || !elements.Zip(path, (element, wanted) => IsSame(element.Certificate, wanted)).All(it => it))
-        {
-            faults |= X509ChainStatusFlags.PartialChain;
-        }
-
-        elements.ForEach(element => element.Certificate.Dispose());
-        return path.Any(one => now < one.NotBefore.ToUniversalTime() || now > one.NotAfter.ToUniversalTime())
-            ? faults | X509ChainStatusFlags.NotTimeValid
-            : faults;
-    }
 }

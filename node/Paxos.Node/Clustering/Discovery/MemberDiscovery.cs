@@ -96,16 +96,16 @@ internal sealed class MemberDiscovery(DiscoveryOptions options, TextWriter progr
 
     private SslClientAuthenticationOptions CreateTls()
     {
-        var tls = new SslClientAuthenticationOptions { CertificateChainPolicy = CertificateChain.CreateSystemPolicy() };
-        tls.RemoteCertificateValidationCallback = (_, _, _, errors) => errors == SslPolicyErrors.None || options.SkipsVerification;
-        if (options.CaFile is { } caFile && FileContent.Read(caFile).ToCertificates() is var trusted && !options.SkipsVerification)
+        var tls = new SslClientAuthenticationOptions();
+        CertificateChain.TrustOnly(tls, options.CaFile is { } caFile ? FileContent.Read(caFile).ToCertificates() : null, timeProvider);
+        if (options.SkipsVerification)
         {
-            CertificateChain.TrustOnly(tls, trusted, timeProvider);
+            tls.RemoteCertificateValidationCallback = (_, shown, _, _) => shown is not null;
         }
 
         if (options.Pair is { } files)
         {
-            var pair = new CertificatePair("discovery", files, findFault: (_, _) => null, timeProvider);
+            var pair = new CertificatePair("discovery", files, rules: null, timeProvider);
             pair.Load();
             tls.ClientCertificateContext = pair.Current.Context;
         }

@@ -83,8 +83,7 @@ internal sealed class CallerHandshake(NodeCertificates certificates, NodeListene
         return WrongHost(callerCertificate, $"{from}, which it calls from, unless --peer-skip-client-san-verification is set");
     }
 
-    protected override TlsRefusal? CheckCertificate(
-        X509Certificate2? leaf, X509Certificate2Collection intermediates, SslPolicyErrors errors)
+    protected override TlsRefusal? CheckCertificate(X509Certificate2? leaf, X509Certificate2Collection intermediates)
     {
         // With etcd's flags, a peer certificate needs no paxos:// URI (which names cluster, role and node).
         var acceptsEtcdPeers = IsPeer && certificates.Options.IsEtcd;

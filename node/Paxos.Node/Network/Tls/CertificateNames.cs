@@ -1,6 +1,7 @@
 using System.Globalization;
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
+using Paxos.Api.Certificates;
 
 namespace Paxos.Node.Network.Tls;
 
@@ -24,9 +25,7 @@ internal static class CertificateNames
             .SelectMany(names => names.EnumerateDnsNames().Concat(names.EnumerateIPAddresses().Select(address => address.ToString()))),
     ];
 
-    public static bool IsValidFor(this X509Certificate2 certificate, string host) => Uri.CheckHostName(host) == UriHostNameType.Unknown
-        ? certificate.Hosts().Contains(host, StringComparer.OrdinalIgnoreCase)
-        : certificate.MatchesHostname(host, allowWildcards: true, allowCommonName: false);
+    public static bool IsValidFor(this X509Certificate2 certificate, string host) => CertificateChain.IsValidFor(certificate, host);
 
     public static string Format(DateTimeOffset time) => time.UtcDateTime.ToString("yyyy-MM-ddTHH:mm:ssZ", CultureInfo.InvariantCulture);
 }

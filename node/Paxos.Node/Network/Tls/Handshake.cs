@@ -19,7 +19,7 @@ internal abstract class Handshake
     public string? ShownSubject { get; private set; }
 
     /// <summary>Applies the lists of allowed names.</summary>
-    protected static TlsRefusal? CheckAllowed(X509Certificate2 leaf, PairOptions rules)
+    public static TlsRefusal? CheckAllowed(X509Certificate2 leaf, PairOptions rules)
     {
         if (rules.AllowedCommonNames.Count > 0 && !rules.AllowedCommonNames.Contains(leaf.CommonName()))
         {
@@ -34,23 +34,21 @@ internal abstract class Handshake
         return null;
     }
 
-    protected static TlsRefusal WrongHost(X509Certificate2 leaf, string expected) =>
+    public static TlsRefusal WrongHost(X509Certificate2 leaf, string expected) =>
         WrongName(leaf, $"the hosts [{string.Join(", ", leaf.Hosts())}]", expected);
 
     protected static TlsRefusal WrongName(X509Certificate2 leaf, string shown, string expected) =>
         new(RefusalReason.Name, $"The certificate '{leaf.Subject}' has {shown}. It must name {expected}.");
 
     /// <summary>Sets <see cref="Identity"/>. Returns why the certificate is refused, or null if it is accepted.</summary>
-    /// <param name="errors">The runtime's own verdict.</param>
-    protected abstract TlsRefusal? CheckCertificate(
-        X509Certificate2? leaf, X509Certificate2Collection intermediates, SslPolicyErrors errors);
+    protected abstract TlsRefusal? CheckCertificate(X509Certificate2? leaf, X509Certificate2Collection intermediates);
 
     protected bool Validate(object sender, X509Certificate? certificate, X509Chain? chain, SslPolicyErrors errors)
     {
         try
         {
             ShownSubject = certificate?.Subject;
-            Fault = CheckCertificate((X509Certificate2?)certificate, chain?.ChainPolicy.ExtraStore ?? [], errors);
+            Fault = CheckCertificate((X509Certificate2?)certificate, chain?.ChainPolicy.ExtraStore ?? []);
         }
         catch (Exception failure) when (failure is CryptographicException or AsnContentException)
         {

@@ -26,16 +26,17 @@ internal sealed class NodeCertificates
         if (options.Tls.Server is { } server)
         {
             ClientCas = WatchCas(PortKind.Client, server);
-            Server = Watch(PortKind.Client, new CertificatePair("server", server, (leaf, _) => FindServerFault(leaf), timeProvider));
+            Server = WatchPair("server", PortKind.Client, server, CertificateChain.ServerUsage);
         }
 
         if (options.Tls.Peer is { } peer)
         {
             PeerCas = WatchCas(PortKind.Peer, peer);
-            Peer = Watch(PortKind.Peer, new CertificatePair("peer", peer, FindPeerFault, timeProvider));
-            Dialling = peer.Dialling is null
-                ? Peer
-                : Watch(PortKind.Peer, new CertificatePair("peer-client", peer.Dialling, FindPeerFault, timeProvider));
+
+            // Without a CA file no member asks its callers for a certificate.
+            Oid[] calling = PeerCas is null ? [] : [CertificateChain.ClientUsage];
+            Peer = WatchPair("peer", PortKind.Peer, peer, [CertificateChain.ServerUsage, .. peer.Dialling is null ? calling : []]);
+            Dialling = peer.Dialling is null ? Peer : WatchPair("peer-client", PortKind.Peer, peer.Dialling, calling);
         }
 
         Password = options.Tls.WebPasswordFile is { } path ? Watch(PortKind.Web, new WebPassword(path)) : null;
@@ -87,27 +88,23 @@ internal sealed class NodeCertificates
     /// <param name="host">The host that is dialled. It is verified only for etcd-style certificates, which have no paxos:// URI.</param>
     public PeerHandshake? Dial(string node, string host) => Dialling is null ? null : new PeerHandshake(this, node, host.Trim('[', ']'));
 
-    // A missing serverAuth usage is tolerated with etcd's flags: etcd starts without it, and clients that skip verification work.
-    private string? FindServerFault(X509Certificate2 leaf) => !Options.IsEtcd && leaf.Extensions.OfType<X509EnhancedKeyUsageExtension>()
-        .Any(usages => usages.EnhancedKeyUsages.Cast<Oid>().All(usage => usage.Value != CertificateChain.ServerUsage.Value))
-        ? $"The certificate '{leaf.Subject}' lacks the extended key usage serverAuth. Give the server's certificate, not a client's."
-        : null;
-
-    private string? FindPeerFault(X509Certificate2 leaf, X509Certificate2Collection intermediates)
+    /// <summary>Verifies a node's certificate. The CA file is optional only with etcd's flags, where the system's CAs are the default.</summary>
+    public TlsRefusal? VerifyPeer(
+        X509Certificate2 leaf, X509Certificate2Collection intermediates, Oid usage, DateTimeOffset? now, out VerifiedChain? verified)
     {
-        var uris = NodeUri.ReadAll(leaf);
-        var missing = Options.Roles.Select(role => new NodeUri(Options.Tls.ClusterName, NodeOptions.NameOf(role), Options.Name))
-            .Where(needed => !uris.Any(uri => uri.Role == needed.Role && uri.Names(needed.Cluster, needed.Name))).ToList();
-        if (missing.Count > 0 && !(Options.IsEtcd && uris.Count == 0))
+        verified = null;
+        if (PeerCas is not null)
         {
-            return $"The certificate must name this node with {NodeUri.Describe(missing)}. It has {NodeUri.Describe(uris)}. "
-                + "Give this node's certificate ('paxosctl tls create'), or correct the setting name, role or cluster-name.";
+            return PeerCas.Verify(leaf, intermediates, usage, now, out verified);
         }
 
-        // Verify this node's own certificate: all nodes trust the same CAs, so peers would reject it for the same reasons.
-        return Options.IsEtcd ? null : (PeerCas!.Verify(leaf, intermediates, CertificateChain.ServerUsage, now: null, out _)
-            ?? PeerCas.Verify(leaf, intermediates, CertificateChain.ClientUsage, now: null, out _))?.Text;
+        var chain = CertificateChain.Find(leaf, intermediates, CertificateChain.SystemCas, usage, now);
+        return chain.IsValid ? null : new TlsRefusal(
+            RefusalReason.Untrusted, $"The system does not trust the certificate '{leaf.Subject}' ({chain.Faults}). Set peer-trusted-ca-file.");
     }
+
+    private CertificatePair WatchPair(string name, PortKind port, PairOptions pair, params Oid[] usages) =>
+        Watch(port, new CertificatePair(name, pair, new PairRules(this, port, usages), TimeProvider));
 
     private TrustedCas? WatchCas(PortKind port, PairOptions pair) => pair.CaFile is { } file
         ? Watch(port, new TrustedCas(file, pair.CrlFile is { } crl ? Watch(port, new RevocationList(crl)) : null))

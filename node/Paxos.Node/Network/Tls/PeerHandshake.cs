@@ -35,12 +35,6 @@ internal sealed class PeerHandshake : Handshake
             RemoteCertificateValidationCallback = Validate,
             AllowTlsResume = false,
         };
-
-        // The CA file is optional only with etcd's flags, where the system's CAs are the default.
-        if (certificates.PeerCas is null)
-        {
-            Options.CertificateChainPolicy = CertificateChain.CreateSystemPolicy();
-        }
     }
 
     public SslClientAuthenticationOptions Options { get; }
@@ -48,8 +42,7 @@ internal sealed class PeerHandshake : Handshake
     /// <summary>Why the other end's certificate was refused, fit for the log; null if it was not.</summary>
     public string? Refusal => Fault is null ? null : AuditLog.Escape(Fault.Text);
 
-    protected override TlsRefusal? CheckCertificate(
-        X509Certificate2? leaf, X509Certificate2Collection intermediates, SslPolicyErrors errors)
+    protected override TlsRefusal? CheckCertificate(X509Certificate2? leaf, X509Certificate2Collection intermediates)
     {
         // With --peer-auto-tls the peer is not verified. IsEtcdMember means that its certificate is not tied to a node name.
         if (rules.SelfSigned is not null)
@@ -58,15 +51,13 @@ internal sealed class PeerHandshake : Handshake
             return null;
         }
 
-        if (leaf is null || (certificates.PeerCas is null && errors.HasFlag(SslPolicyErrors.RemoteCertificateChainErrors)))
+        if (leaf is null)
         {
-            return new TlsRefusal(RefusalReason.Untrusted,
-                "The peer presented no certificate that the system trusts. Set peer-trusted-ca-file.");
+            return new TlsRefusal(RefusalReason.Missing, "The peer presented no certificate.");
         }
 
-        VerifiedChain? chain = null;
-        var refusal = certificates.PeerCas?.Verify(
-            leaf, intermediates, CertificateChain.ServerUsage, certificates.TimeProvider.GetUtcNow(), out chain);
+        var now = certificates.TimeProvider.GetUtcNow();
+        var refusal = certificates.VerifyPeer(leaf, intermediates, CertificateChain.ServerUsage, now, out var chain);
         var uris = NodeUri.ReadAll(leaf);
         var cluster = certificates.Options.Tls.ClusterName;
         Identity = new RemoteIdentity

@@ -1,3 +1,5 @@
+using System.Security.Cryptography;
+
 namespace Paxos.Node.Network.Tls;
 
 /// <summary>Why a TLS connection is refused.</summary>
@@ -19,6 +21,9 @@ internal sealed record TlsRefusal(RefusalReason Reason, string Text)
 
         return null;
     }
+
+    public static TlsRefusal ForUsage(string name, Oid usage) =>
+        new(RefusalReason.Usage, $"{name} or its CA lacks the extended key usage {usage.FriendlyName}. Reissue it.");
 }
 
 /// <summary>In lower case, the label <c>reason</c> of <c>paxos_tls_refused_total</c>.</summary>

@@ -52,7 +52,7 @@ internal sealed class TrustedCas(SettingFile file, RevocationList? revoked) : Wa
 
         if (chain.Faults.HasFlag(X509ChainStatusFlags.NotValidForUsage))
         {
-            return new TlsRefusal(RefusalReason.Usage, $"{name} lacks the extended key usage {usage.FriendlyName}. Reissue it.");
+            return TlsRefusal.ForUsage(name, usage);
         }
 
         return FindRevoked(chain.Certificates.Select(CertificateId.Of)) ?? (now is null ? null : chain.Certificates

@@ -14,14 +14,11 @@ internal static class SourceCredentials
     /// <exception cref="TlsFileException">A file cannot be used.</exception>
     public static SslClientAuthenticationOptions ReadTls(ReplicaOptions options)
     {
-        var tls = new SslClientAuthenticationOptions { CertificateChainPolicy = CertificateChain.CreateSystemPolicy() };
+        var tls = new SslClientAuthenticationOptions();
         try
         {
-            if (options.CaFile is { } caFile)
-            {
-                CertificateChain.TrustOnly(tls, Read(ReplicaSettings.CaFile, caFile).ToCertificates(), TimeProvider.System);
-            }
-
+            var trusted = options.CaFile is { } caFile ? Read(ReplicaSettings.CaFile, caFile).ToCertificates() : null;
+            CertificateChain.TrustOnly(tls, trusted, TimeProvider.System);
             if (options is { CertFile: { } certFile, KeyFile: { } keyFile })
             {
                 var content = Read(ReplicaSettings.CertFile, certFile);

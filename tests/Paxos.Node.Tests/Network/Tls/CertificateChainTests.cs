@@ -1,7 +1,6 @@
 using System.Net;
 using System.Net.Security;
 using System.Net.Sockets;
-using System.Security.Authentication;
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
 using DnsClient;
@@ -31,7 +30,7 @@ public sealed class CertificateChainTests : IDisposable
     [InlineData("namesake team", true)]
     [InlineData("team namesake", true)]
     [InlineData("namesake", false)]
-    public void Every_program_validates_a_chain_as_Go_does(string names, bool isTrusted)
+    public async Task Every_program_validates_a_chain_as_Go_does(string names, bool isTrusted)
     {
         X509Certificate2Collection trusted = [.. names.Split(' ').Select(name => name switch
         {
@@ -43,15 +42,13 @@ public sealed class CertificateChainTests : IDisposable
         var pem = trusted.ExportCertificatePems();
         var kubernetes = new SslClientAuthenticationOptions();
         CertificateChain.TrustOnly(kubernetes, trusted, TimeProvider.System);
-        using var chain = new X509Chain();
-        chain.ChainPolicy.ExtraStore.AddRange(sent);
 
         bool[] verdicts =
         [
             LoadCas(pem).Verify(Leaf, sent, CertificateChain.ServerUsage, DateTimeOffset.UtcNow, out _) is null,
             new CertificateFacts(Leaf).IsIssuedBy(pem, sent.ExportCertificatePems()),
-            .. new[] { kubernetes, ClientTls.FromPem(pem, serverName: "leaf").CreateOptions() }.Select(options =>
-                Accepts(options, chain)),
+            await GoVerdictTests.AcceptsAsync(kubernetes, Leaf, "leaf", [Team]),
+            await GoVerdictTests.AcceptsAsync(ClientTls.FromPem(pem).CreateOptions(), Leaf, "leaf", [Team]),
         ];
 
         Assert.All(verdicts, verdict => Assert.Equal(isTrusted, verdict));
@@ -133,17 +130,5 @@ public sealed class CertificateChainTests : IDisposable
         var cas = new TrustedCas(new SettingFile("ca", $"{folder}/ca.crt"), revoked);
         cas.Load();
         return cas;
-    }
-
-    private bool Accepts(SslClientAuthenticationOptions options, X509Chain chain)
-    {
-        try
-        {
-            return options.RemoteCertificateValidationCallback!(this, Leaf, chain, SslPolicyErrors.RemoteCertificateChainErrors);
-        }
-        catch (AuthenticationException)
-        {
-            return false;
-        }
     }
 }
