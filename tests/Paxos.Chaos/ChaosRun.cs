@@ -60,7 +60,6 @@ internal sealed class ChaosRun(ChaosArguments arguments, Topology topology, Prog
 
     private async Task RunAsync(Undo undo, CancellationToken cancellationToken)
     {
-        // Not named "paxos": in a container, a learner would take an acceptor's disk for its own unused volume, and refuse to start.
         var folder = Directory.CreateTempSubdirectory("chaos-").FullName;
         undo.Add($"the folder {folder}", () => Task.Run(() => Directory.Delete(folder, recursive: true)));
         var testbed = await Testbed.MakeAsync(folder, topology, arguments.IsSignalsOnly, arguments.HasNoCache, undo, progress);

@@ -37,7 +37,7 @@ internal static partial class NodeApplication
             return Refuse([OpenSsl.Missing("The node")]);
         }
 
-        if (LogOutputWriter.Redirect(options.LogOutputs) is [_, ..] errors)
+        if (LogOutputWriter.Redirect(options.LogOutputs, options.LogRotation) is [_, ..] errors)
         {
             return Refuse(errors);
         }
@@ -101,7 +101,7 @@ internal static partial class NodeApplication
         var loader = app.Services.GetRequiredService<RestoreLoader>();
         loader.OpenFolder();
         var restored = loader.Folder;
-        StartChecks.Run(options, restored);
+        var folderWarnings = StartChecks.Run(options, restored);
         var isFolderUsed = options.Data is { } data && StartChecks.WasUsed(data);
         if (app.Services.GetRequiredService<ClosedRecord>().Open(isFolderUsed) is { } refusal)
         {
@@ -111,7 +111,7 @@ internal static partial class NodeApplication
         // A wrong file ends the start before the data folder is written.
         app.Services.GetService<InitialRootPassword>();
         app.Services.GetRequiredService<CertificateWatcher>().Start(app.Lifetime.ApplicationStopping);
-        foreach (var warning in options.Warnings.Concat(restored?.Warnings ?? []))
+        foreach (var warning in options.Warnings.Concat(folderWarnings).Concat(restored?.Warnings ?? []))
         {
             LogSettingWarning(logger, warning);
         }

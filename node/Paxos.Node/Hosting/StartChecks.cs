@@ -16,12 +16,13 @@ internal static class StartChecks
 {
     // Paths that identify another database's folder. Other files are allowed: users keep settings and logs beside the data.
     private static readonly (string Store, string Path)[] OtherStores =
-        [("ZooKeeper", "version-2"), ("Consul", "raft"), ("PostgreSQL", "PG_VERSION")];
+        [("ZooKeeper", "version-2"), ("Consul", "raft/raft.db"), ("PostgreSQL", "PG_VERSION")];
 
     /// <param name="restored">The output of etcd's snapshot restore in the data folder; null if there is none.</param>
+    /// <returns>Warnings about the data folder.</returns>
     /// <exception cref="DataFolderException">The data folder is another store's, or misses its volume.</exception>
     /// <exception cref="IOException">A port cannot be opened.</exception>
-    public static void Run(NodeOptions options, RestoredFolder? restored)
+    public static List<string> Run(NodeOptions options, RestoredFolder? restored)
     {
         foreach (var socket in options.Listeners.Select(listener => listener.EndPoint).OfType<UnixDomainSocketEndPoint>())
         {
@@ -30,27 +31,31 @@ internal static class StartChecks
 
         if (options.Data is not { } data)
         {
-            return;
+            return [];
         }
 
         var member = options.IsEtcd ? MemberFolder.At(data) : new MemberFolder(data);
         CheckMemberFolder(member, options.IsEtcd, restored);
         if (WasUsed(data))
         {
-            return;
+            return [];
         }
 
+        List<string> warnings = [];
         if (OtherStores.FirstOrDefault(other => Path.Exists(Path.Combine(member.Parent, other.Path))) is ({ } store, var path))
         {
-            throw new DataFolderException(
-                $"The data folder {member.Parent} has data of {store} ({path}), which this node cannot read. Give an empty or new folder.");
+            // etcd starts there too, and keeps to member/.
+            var fact = $"The data folder {member.Parent} has data of {store} ({path}), which this node cannot read.";
+            warnings.Add(options.IsEtcd ? $"{fact} It starts empty." : throw new DataFolderException($"{fact} Give an empty or new folder."));
         }
 
-        UnusedVolume.Check(options, member.Parent);
+        UnusedVolume.Check(options, member.Parent, warnings);
         foreach (var listener in options.Listeners)
         {
             CheckPort(listener.EndPoint);
         }
+
+        return warnings;
     }
 
     /// <summary>Whether a node has already initialized this data folder.</summary>

@@ -5,13 +5,17 @@ using Paxos.Node.Settings;
 
 namespace Paxos.Node.Hosting;
 
-/// <summary>Keeps a new store off a container's own layer, which goes with the container, if a volume was mounted for its data.</summary>
+/// <summary>Keeps a new store off a container's own layer, which goes with the container, if a volume is where etcd has its data.</summary>
 internal static partial class UnusedVolume
 {
+    private const string ImageWorkingFolder = "/var/lib/etcd";
+    private const string BitnamiFolder = "/bitnami/etcd/data";
+
     private static readonly string[] ContainerMarks = ["/.dockerenv", "/run/.containerenv"];
 
+    /// <param name="warnings">Gets one if the store is on the layer beside any other volume.</param>
     /// <exception cref="DataFolderException">There is such a volume.</exception>
-    public static void Check(NodeOptions options, string data)
+    public static void Check(NodeOptions options, string data, List<string> warnings)
     {
         var mounts = File.Exists(MountTable.Path) ? MountTable.Parse(File.ReadLines(MountTable.Path)) : [];
         if (MountTable.Find(mounts, "/")?.Type != "overlay" && !ContainerMarks.Any(File.Exists))
@@ -26,39 +30,42 @@ internal static partial class UnusedVolume
         }
 
         var folder = Resolve(Path.GetFullPath(data));
-        string?[] settings = [options.Archive?.Access.Location.Path, options.RestoreFrom?.Access.Location.Path, .. options.LogOutputs];
-        var otherPaths = settings.OfType<string>().Concat(options.Listeners.Select(listener => $"{listener.EndPoint}"));
-        if (Find(mounts, data, folder, [.. otherPaths], HoldsOnlyData) is { } place)
+        var fact = $"The data folder {folder} is on the container's own layer, and would be lost with it.";
+        if (options.IsEtcd && Find(mounts, data, folder) is { } place)
         {
-            throw new DataFolderException(
-                $"The data folder {folder} is on the container's own layer, and would be lost with it. The volume for {place} is unused. "
-                + $"Set {(options.IsEtcd ? "data-dir" : "data")} to {place}, or mount the volume at {folder}. "
+            throw new DataFolderException($"{fact} The volume for {place} is unused. Set data-dir to {place}, or mount the volume at {folder}. "
                 + "For a store that may be lost, mount a tmpfs there.");
+        }
+
+        if (mounts.Exists(mount => IsVolume(mount) && Directory.Exists(mount.Point)))
+        {
+            warnings.Add($"{fact} To keep it, mount a volume there.");
         }
     }
 
     /// <summary>The folder on a volume that was meant for the data; null if there is none, or the data is on a mount.</summary>
     /// <param name="data">The data folder as it was given.</param>
     /// <param name="folder">Its absolute path, without links.</param>
-    /// <param name="otherPaths">What other settings name. A volume with one of them has another purpose.</param>
-    /// <param name="holdsOnlyData">Whether a path is a folder that is empty or has a store.</param>
-    public static string? Find(List<Mount> mounts, string data, string folder, List<string> otherPaths, Func<string, bool> holdsOnlyData)
+    public static string? Find(List<Mount> mounts, string data, string folder)
     {
         if (MountTable.Find(mounts, folder)?.Point != "/")
         {
             return null;
         }
 
-        var volumes = mounts.FindAll(mount => mount is { Point: not "/", IsReadOnly: false, Type: not "tmpfs" }
-            && !AnonymousVolume().IsMatch(mount.Root));
-
-        // The working folder of etcd's image is the root.
+        // The working folder of etcd's image is the root, so a relative folder lies elsewhere in ours.
         var inEtcdImage = Path.GetFullPath(data, "/");
-        return inEtcdImage != folder && volumes.Exists(volume => volume.Contains(inEtcdImage))
+        return folder == Path.GetFullPath(data, ImageWorkingFolder) && FindVolume(inEtcdImage) is not null
             ? inEtcdImage
-            : volumes.Where(volume => !otherPaths.Exists(volume.Contains)).Select(volume => volume.Point)
-                .FirstOrDefault(point => NameOfData().IsMatch(point) && !NameOfOtherFiles().IsMatch(point) && holdsOnlyData(point));
+            : FindVolume(BitnamiFolder) ?? FindVolume(ImageWorkingFolder, isExact: true);
+
+        string? FindVolume(string path, bool isExact = false) =>
+            MountTable.Find(mounts, path) is { } mount && IsVolume(mount) && (!isExact || mount.Point == path) ? mount.Point : null;
     }
+
+    // The kernel's own file systems have no files of users.
+    private static bool IsVolume(Mount mount) => mount is { Point: not "/", IsReadOnly: false, Type: not "tmpfs" }
+        && mount.Point.Split('/')[1] is not ("dev" or "proc" or "sys") && !AnonymousVolume().IsMatch(mount.Root);
 
     private static string Resolve(string path)
     {
@@ -71,20 +78,7 @@ internal static partial class UnusedVolume
         return inner is { Exists: true, LinkTarget: not null } ? Resolve(inner.ResolveLinkTarget(true)!.FullName) : inner.FullName;
     }
 
-    // A file of settings may lie beside the data; any other file shows another purpose. Subfolders may be the data of nodes.
-    private static bool HoldsOnlyData(string path) => Directory.Exists(path)
-        && (StartChecks.WasUsed(path) || StartChecks.WasUsed(new MemberFolder(path).Folder)
-            || Directory.EnumerateFiles(path, "*", new EnumerationOptions()).All(IsSettingsFile));
-
-    private static bool IsSettingsFile(string file) => Path.GetExtension(file) is ".yaml" or ".yml" or ".conf";
-
     // Docker makes one for an image's VOLUME, unasked.
     [GeneratedRegex("/[0-9a-f]{64}/_data$")]
     private static partial Regex AnonymousVolume();
-
-    [GeneratedRegex("^(?!/(etc|proc|run|sys|var/run)/).*(etcd|bitnami|paxos|data)", RegexOptions.IgnoreCase)]
-    private static partial Regex NameOfData();
-
-    [GeneratedRegex("archive|backup|snapshot|conf|cert|tls|ssl|secret|log", RegexOptions.IgnoreCase)]
-    private static partial Regex NameOfOtherFiles();
 }

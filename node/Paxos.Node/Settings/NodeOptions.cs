@@ -150,6 +150,9 @@ internal sealed record NodeOptions
     /// <summary>Where the log goes: <c>stdout</c>, <c>stderr</c> or files; none means standard output.</summary>
     public IReadOnlyList<string> LogOutputs { get; init; } = [];
 
+    /// <summary>How the files among them are rotated; null if they are not.</summary>
+    public LogRotation? LogRotation { get; init; }
+
     /// <summary>Whether the node was started with etcd's flags.</summary>
     public bool IsEtcd { get; init; }
 

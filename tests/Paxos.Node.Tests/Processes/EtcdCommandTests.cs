@@ -179,6 +179,19 @@ public sealed class EtcdCommandTests : IDisposable
         Assert.Single(Directory.GetFileSystemEntries($"{folder}/data"));
     }
 
+    [Fact]
+    public async Task It_starts_beside_other_files_and_rotates_the_log_that_etcd_left()
+    {
+        Directory.CreateDirectory($"{folder}/data/version-2");
+        await File.WriteAllBytesAsync($"{folder}/etcd.log", new byte[1 << 20]);
+
+        await StartAsync(
+            0, "--data-dir=data", "--log-outputs=etcd.log,stderr", "--enable-log-rotation", """--log-rotation-config-json={"maxsize":1}""");
+
+        Assert.Equal(1 << 20, new FileInfo(Assert.Single(Directory.GetFiles(folder, "etcd-*.log"))).Length);
+        Assert.Contains("ZooKeeper", await File.ReadAllTextAsync($"{folder}/etcd.log"), StringComparison.Ordinal);
+    }
+
     [LongFact]
     public async Task A_client_that_answers_no_ping_loses_its_connection()
     {

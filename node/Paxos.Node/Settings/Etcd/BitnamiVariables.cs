@@ -1,12 +1,10 @@
-using System.Text.RegularExpressions;
-
 namespace Paxos.Node.Settings.Etcd;
 
 /// <summary>
 /// The variables that the scripts in Bitnami's image of etcd read. Root's password counts everywhere. That image's defaults apply only in
 /// the image paxos-etcd, which sets <c>ETCD_VOLUME_DIR</c>: elsewhere they would open a port or move the data of an existing member.
 /// </summary>
-internal sealed partial class BitnamiVariables(IReadOnlyDictionary<string, string> environment)
+internal sealed class BitnamiVariables(IReadOnlyDictionary<string, string> environment)
 {
     public const string RootPassword = "ETCD_ROOT_PASSWORD";
     public const string RootPasswordFile = "ETCD_ROOT_PASSWORD_FILE";
@@ -18,13 +16,16 @@ internal sealed partial class BitnamiVariables(IReadOnlyDictionary<string, strin
 
     private static readonly string[] RestoreSwitches = ["ETCD_START_FROM_SNAPSHOT", "ETCD_DISASTER_RECOVERY"];
 
-    // These concern only that image's scripts, or count only with one of the switches for a restore.
-    private static readonly string[] Harmless =
+    // That image also takes these as ETCD_CFG_NAME or from ETCD_NAME_FILE. Without them the store would be open, or another one.
+    private static readonly string[] Decisive =
     [
-        "ETCD_ON_K8S", "ETCD_CLUSTER_DOMAIN", "ETCD_DISABLE_STORE_MEMBER_ID", "ETCD_DISABLE_PRESTOP", "ETCD_EXTRA_AUTH_FLAGS",
-        "ETCD_DAEMON_USER", "ETCD_DAEMON_GROUP", "ETCD_SNAPSHOTS_DIR", "ETCD_SNAPSHOT_HISTORY_LIMIT", "ETCD_INIT_SNAPSHOTS_DIR",
-        "ETCD_INIT_SNAPSHOT_FILENAME", .. RestoreSwitches,
+        "CERT_FILE", "KEY_FILE", "CA_FILE", "TRUSTED_CA_FILE", "CLIENT_CERT_AUTH", "AUTO_TLS", "PEER_AUTO_TLS", "LISTEN_CLIENT_URLS",
+        "LISTEN_PEER_URLS", "DATA_DIR", "INITIAL_CLUSTER", "INITIAL_CLUSTER_STATE", "DISCOVERY", "DISCOVERY_SRV", "DISCOVERY_TOKEN",
+        "START_FROM_SNAPSHOT", "DISASTER_RECOVERY",
     ];
+
+    // That image writes all variables with these prefixes into the sections for TLS.
+    private static readonly string[] TlsPrefixes = [$"{ConfigPrefix}CLIENT_", $"{ConfigPrefix}PEER_"];
 
     public string? Password => Find(RootPassword);
 
@@ -73,22 +74,16 @@ internal sealed partial class BitnamiVariables(IReadOnlyDictionary<string, strin
             errors.Add($"Not supported: {name}. Set PAXOS_RESTORE_FROM to a snapshot file or an archive instead.");
         }
 
-        foreach (var name in unknown.Except(Harmless))
+        foreach (var name in unknown)
         {
-            if (name.StartsWith(ConfigPrefix, StringComparison.Ordinal))
+            var own = Array.Find(Decisive, it => name == ConfigPrefix + it || name == $"{EtcdFlag.EnvironmentPrefix}{it}_FILE")
+                ?? (TlsPrefixes.Any(prefix => name.StartsWith(prefix, StringComparison.Ordinal)) ? name[ConfigPrefix.Length..] : null);
+            if (own is not null)
             {
-                errors.Add($"Not supported: {name}. Use etcd's own variable, {EtcdFlag.EnvironmentPrefix}{name[ConfigPrefix.Length..]}.");
-            }
-            else if (AccessOrStorage().IsMatch(name))
-            {
-                errors.Add($"{name} would have no effect, and may concern access or storage. Remove it, or correct its name: "
-                    + "'etcd --help' lists the flags.");
+                errors.Add($"Not supported: {name}. Give its value as {EtcdFlag.EnvironmentPrefix}{own}.");
             }
         }
     }
-
-    [GeneratedRegex("_(AUTH|CA(_|$)|CERT|CLUSTER|CONF|DATA|DIR|FILE|KEY|LISTEN|PASS|PEER|ROOT|SECRET|SNAPSHOT|SSL|TLS|TOKEN|USER|WAL)")]
-    private static partial Regex AccessOrStorage();
 
     private string? Find(string name) => environment.GetValueOrDefault(name) is { Length: > 0 } value ? value : null;
 

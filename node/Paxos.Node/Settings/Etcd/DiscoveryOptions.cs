@@ -35,14 +35,14 @@ internal sealed class DiscoveryOptions(GivenFlags flags)
     /// <summary>Null if no discovery service is configured. Errors are added to <paramref name="flags"/>.</summary>
     public static DiscoveryOptions? Read(GivenFlags flags)
     {
+        if (!flags.Has(TokenFlag) && !flags.Has(EndpointsFlag))
+        {
+            return null;
+        }
+
         foreach (var (provided, needed) in Dependencies.Where(pair => flags.Has(pair.Given) && flags.Items(pair.Needed).Length == 0))
         {
             flags.Errors.Add($"--{provided} ({flags.Source(provided)}) needs --{needed}. Give both, or neither.");
-        }
-
-        if (!flags.Has(TokenFlag))
-        {
-            return null;
         }
 
         if (flags.Has("initial-cluster"))

@@ -86,8 +86,6 @@ internal enum EtcdFlagSupport
     /// <summary>Accepted with a warning, because clients see no difference, or it only tunes etcd's internals.</summary>
     NoEffect,
 
-    /// <summary>
-    /// The node does not start, because ignoring the flag would be less safe than requested, or form a different cluster.
-    /// </summary>
+    /// <summary>The node does not start where etcd would act on the flag, because ignoring it would form a different cluster.</summary>
     Refused,
 }

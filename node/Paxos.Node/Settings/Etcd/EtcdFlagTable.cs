@@ -68,6 +68,9 @@ internal static class EtcdFlagTable
         Honoured("log-format", Text, "json", "Either json, with the keys level, ts, caller and msg, or console"),
         Honoured("log-outputs", Text, "default", "Any of stdout, stderr and files; default and systemd/journal mean stderr"),
         Honoured("log-output", Text, "", "The former name of log-outputs"),
+        Honoured("enable-log-rotation", Switch, "false", "Rotates the files of log-outputs"),
+        Honoured("log-rotation-config-json", Text, "{}",
+            "maxsize (100 MiB), maxage (days), maxbackups (10 if neither is given), compress and localtime"),
         Honoured("version", Switch, "false", "Prints the version of etcd's API and that of this program"),
     ];
 
@@ -147,7 +150,6 @@ internal static class EtcdFlagTable
         .. NoEffect("No call to the discovery service stays open", Of(Duration, "discovery-keepalive-time discovery-keepalive-timeout")),
         .. NoEffect(
             "Only tunes a feature that is off, and whose own flag is refused",
-            Of(Text, "log-rotation-config-json"),
             Of(Text, "discovery-fallback discovery-proxy discovery-srv-name"),
             Of(Number, "proxy-failure-wait proxy-refresh-interval proxy-dial-timeout proxy-write-timeout proxy-read-timeout")),
         .. NoEffect("There is no v2 API. Move its clients to v3", Of(Switch, "enable-v2", "false"), Of(Text, "enable-v2v3")),
@@ -160,7 +162,6 @@ internal static class EtcdFlagTable
             Of(Text, "discovery discovery-srv")),
         .. Refused("For a proxy run 'paxos-node --role client'", Of(Text, "proxy", "off")),
         .. Refused("After the loss of most members run 'paxosctl rescue plan'", Of(Switch, "force-new-cluster", "false")),
-        .. Refused("Rotate the file with logrotate; the node needs no signal", Of(Switch, "enable-log-rotation", "false")),
     ];
 
     private static EtcdFlag Honoured(string name, EtcdFlagType type, string defaultValue, string note) =>

@@ -16,7 +16,7 @@ internal static class EtcdHelpText
         text.WriteLine("'experimental-' as a prefix. Settings that etcd does not have are PAXOS_ variables; see 'paxos-node --help'.");
         WriteSection(text, "Honoured", EtcdFlagSupport.Honoured);
         WriteSection(text, "Accepted without effect", EtcdFlagSupport.NoEffect);
-        WriteSection(text, "Refused, unless empty or as shown", EtcdFlagSupport.Refused);
+        WriteSection(text, "Refused where etcd would act on them", EtcdFlagSupport.Refused);
         return text.ToString();
     }
 

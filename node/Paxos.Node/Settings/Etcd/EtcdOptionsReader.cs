@@ -1,3 +1,4 @@
+using System.Globalization;
 using System.Net;
 using Paxos.Api.Text;
 using Paxos.Protocol;
@@ -41,8 +42,12 @@ internal sealed class EtcdOptionsReader
         var members = new EtcdMembers(flags, listeners.Peers, folder);
         var advertised = EtcdUrl.ReadAll(flags, "advertise-client-urls").FindAll(url => url.Port != 0);
         var format = Choose("log-format", ("json", LogFormat.Zap), ("console", LogFormat.Text));
+        var outputs = EtcdLog.ReadOutputs(flags);
+        var rotation = EtcdLog.ReadRotation(flags, outputs);
         Set("initial-cluster-state", SettingTable.JoinOnly, members.IsJoining ? "true" : "false");
+        CheckRefused(folder);
         TranslateTimings();
+        TranslateCompaction();
         TranslateServing();
         TranslateSecurity();
         TranslateTokens();
@@ -70,7 +75,9 @@ internal sealed class EtcdOptionsReader
                 : options.Protocol with { TrimCopies = 2, LimitsTrimCopiesToAcceptors = true },
             LocalAddress = FindLocalAddress(host),
             ExpectsPeers = flags.Has("listen-peer-urls") && !members.AdvertisesNoAddress,
-            RootPasswordVariable = flags.Bitnami.Password is { } password ? new(BitnamiVariables.RootPassword, password) : null,
+            RootPasswordVariable = flags.Bitnami is { Password: { } password, PasswordFile: null }
+                ? new(BitnamiVariables.RootPassword, password)
+                : null,
             Token = members.Token,
             MemberNames = members.Names,
             Listeners = [.. ports, .. ownPorts],
@@ -87,8 +94,8 @@ internal sealed class EtcdOptionsReader
             CompactsForQuota = settings.Has(SettingTable.QuotaCompaction) && options.CompactsForQuota,
             SlowCallTime = flags.Has(SettingTable.SlowCallTime.Name) ? ReadSlowCallTime() : options.SlowCallTime,
             LogFormat = format,
-            LogOutputs = [.. flags.Items(flags.Has("log-output") ? "log-output" : "log-outputs")
-                .Select(output => output is "default" or "systemd/journal" ? "stderr" : output).Distinct()],
+            LogOutputs = outputs,
+            LogRotation = rotation,
             Warnings = flags.Warnings,
         };
     }
@@ -129,6 +136,19 @@ internal sealed class EtcdOptionsReader
         }
     }
 
+    // Once the data folder names the members, etcd discovers none, and --force-new-cluster would remove all others.
+    private void CheckRefused(MemberLayout folder)
+    {
+        var saved = MembersFile.Read(folder, warnings: []).Count;
+        var hasOthers = saved > 1 || EtcdFolder.ReadMembers(folder.Folder) is { Count: > 1 };
+        flags.CheckRefused(flag => flag switch
+        {
+            "force-new-cluster" => hasOthers,
+            "proxy" => flags.Text(flag) is "on" or "readonly",
+            _ => saved == 0 && !hasOthers,
+        });
+    }
+
     private NodeOptions? ReadNode(EtcdMembers members, string data)
     {
         Set("name", SettingTable.Name, members.Self.Name);
@@ -155,24 +175,58 @@ internal sealed class EtcdOptionsReader
         const string Progress = "watch-progress-notify-interval";
         if (DurationText.Parse(flags.Text(Progress)) is { Ticks: > 0 } interval)
         {
-            Set(Progress, SettingTable.WatchProgressNotifyInterval, interval.TotalMilliseconds < 100 ? "100ms" : flags.Text(Progress));
+            SetIfValid(SettingTable.WatchProgressNotifyInterval, interval.TotalMilliseconds < 100 ? "100ms" : flags.Text(Progress));
         }
+    }
+
+    private void TranslateCompaction()
+    {
+        var (mode, retention) = (SettingTable.AutoCompactionMode, SettingTable.AutoCompactionRetention);
+        var text = flags.Text(retention.Name);
+        var isNumber = ulong.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var number);
+        var isDuration = DurationText.TryParse(text, out var time);
+        if (isNumber ? number == 0 : isDuration && time == TimeSpan.Zero)
+        {
+            SetIfValid(mode, flags.Text(mode.Name));
+            Set(retention.Name, retention, "0");
+            return;
+        }
+
+        Set(mode.Name, mode, flags.Text(mode.Name));
+        var isPeriodic = settings.Text(mode) == SettingTable.Periodic;
+        var numberMax = isPeriodic ? RetentionText.Longest.TotalHours : RetentionText.NumberMax;
+
+        // In the mode revision etcd takes a duration's nanoseconds for the number, which no store reaches.
+        if (isNumber ? number > numberMax : isDuration && (!isPeriodic || time > RetentionText.Longest))
+        {
+            flags.Warnings.Add($"--{retention.Name} is {text}, which keeps all history in the mode {settings.Text(mode)}, as in etcd.");
+            text = "0";
+        }
+        else if (isDuration && time < RetentionText.Shortest)
+        {
+            flags.Warnings.Add($"--{retention.Name} is {text} ({flags.Source(retention.Name)}). This node uses 1s.");
+            text = "1s";
+        }
+
+        Set(retention.Name, retention, text);
     }
 
     private void TranslateServing()
     {
-        Setting[] sameInEtcd =
-        [
-            SettingTable.AutoCompactionMode, SettingTable.AutoCompactionRetention, SettingTable.KeepAliveInterval,
-            SettingTable.KeepAliveTimeout,
-        ];
-        foreach (var setting in sameInEtcd)
+        SetIfValid(SettingTable.KeepAliveInterval, flags.Text(SettingTable.KeepAliveInterval.Name));
+        SetIfValid(SettingTable.KeepAliveTimeout, flags.Text(SettingTable.KeepAliveTimeout.Name));
+        foreach (var limit in new[] { SettingTable.MaxTxnOps, SettingTable.MaxRequestBytes })
         {
-            Set(setting.Name, setting, flags.Text(setting.Name));
+            if (flags.Number(limit.Name) == 0)
+            {
+                SetIfValid(limit, "0");
+            }
+            else
+            {
+                SetClamped(limit.Name, limit);
+            }
         }
 
-        SetClamped("max-txn-ops", SettingTable.MaxTxnOps);
-        SetClamped("max-request-bytes", SettingTable.MaxRequestBytes);
         Set("log-level", SettingTable.LogLevel, Choose(
             "log-level",
             ("debug", "debug"), ("info", "information"), ("warn", "warning"), ("error", "error"),
@@ -192,21 +246,13 @@ internal sealed class EtcdOptionsReader
         }
 
         // An invalid cost is ignored, as in etcd, and not clamped: at the highest cost a login takes days.
-        var cost = SecuritySettings.BcryptCost;
-        if (cost.Rule.IsValid(flags.Text(cost.Name)))
-        {
-            Set(cost.Name, cost, flags.Text(cost.Name));
-        }
-        else
-        {
-            flags.Warnings.Add($"--{cost.Name} is not used: it must be {cost.Rule.Requirement}, and is {flags.Text(cost.Name)}.");
-        }
+        SetIfValid(SecuritySettings.BcryptCost, flags.Text(SecuritySettings.BcryptCost.Name));
     }
 
     private void TranslateRootPassword()
     {
         var setting = SecuritySettings.InitialRootPasswordFile;
-        if (new[] { flags.Bitnami.Password, flags.Bitnami.PasswordFile, settings.Optional(setting) }.Count(given => given is not null) > 1)
+        if ((flags.Bitnami.Password ?? flags.Bitnami.PasswordFile) is not null && settings.Has(setting))
         {
             flags.Errors.Add("Root's password is given more than once. Keep one of "
                 + $"{BitnamiVariables.RootPassword}, {BitnamiVariables.RootPasswordFile} and {setting.Name}.");
@@ -214,6 +260,10 @@ internal sealed class EtcdOptionsReader
         else if (flags.Bitnami.PasswordFile is { } path)
         {
             settings.Override(SettingValue.Parse(setting, [path], BitnamiVariables.RootPasswordFile), flags.Errors);
+            if (flags.Bitnami.Password is not null)
+            {
+                flags.Warnings.Add($"{BitnamiVariables.RootPassword} is not used, because {BitnamiVariables.RootPasswordFile} is given.");
+            }
         }
     }
 
@@ -273,6 +323,19 @@ internal sealed class EtcdOptionsReader
 
         Set(flag, setting, $"{clamped}");
         return clamped;
+    }
+
+    // For a setting that has the name of its flag.
+    private void SetIfValid(Setting setting, string text)
+    {
+        if (setting.Rule.IsValid(text))
+        {
+            Set(setting.Name, setting, text);
+        }
+        else
+        {
+            flags.Warnings.Add($"--{setting.Name} is not used: it must be {setting.Rule.Requirement}, and is {text}.");
+        }
     }
 
     // Applies a flag's value to a setting. A flag's default does not override a PAXOS_ variable.

@@ -35,13 +35,17 @@ internal sealed class EtcdTls(GivenFlags flags, EtcdListeners listeners, string 
         };
     }
 
+    // An item of --initial-cluster begins with a name.
+    private static bool IsTls(string item) => item.Contains("s://", StringComparison.OrdinalIgnoreCase)
+        || item.StartsWith("unixs:", StringComparison.OrdinalIgnoreCase);
+
     private PairOptions? ReadPair(string prefix, string[] urlFlags, IReadOnlyList<EtcdUrl> listenUrls)
     {
         var side = prefix == PeerPrefix ? "peer" : "client";
         var caFlag = $"{prefix}trusted-ca-file";
         var autoFlag = $"{prefix}auto-tls";
         string[] checkFlags = [$"{prefix}client-cert-auth", $"{side}-crl-file", $"{side}-cert-allowed-cn", $"{side}-cert-allowed-hostname"];
-        if (urlFlags.FirstOrDefault(flag => flags.Text(flag).Contains("s://", StringComparison.OrdinalIgnoreCase)) is not { } tlsUrlFlag)
+        if (urlFlags.FirstOrDefault(flag => flags.Items(flag).Any(IsTls)) is not { } tlsUrlFlag)
         {
             WarnOfUnused(
                 [$"{prefix}cert-file", $"{prefix}key-file", autoFlag, caFlag, .. checkFlags],
@@ -52,7 +56,10 @@ internal sealed class EtcdTls(GivenFlags flags, EtcdListeners listeners, string 
         if (flags.Has($"{prefix}cert-file") || flags.Has($"{prefix}key-file"))
         {
             WarnOfUnused([autoFlag], $"--{prefix}cert-file is used");
-            Require(caFlag, checkFlags);
+
+            // etcd would admit whoever has a certificate of any public CA.
+            Require(caFlag, checkFlags[0]);
+            WarnOfUnused(flags.Has(caFlag) ? [] : checkFlags[1..], $"Without --{caFlag} callers show no certificate, so anybody can connect");
             return ReadFiles(prefix) is not { } pair ? null : pair with
             {
                 CaFile = File(caFlag),
@@ -78,17 +85,18 @@ internal sealed class EtcdTls(GivenFlags flags, EtcdListeners listeners, string 
 
     private PairOptions CreateSelfSigned(string flag, string side, IReadOnlyList<EtcdUrl> urls)
     {
-        if (flags.Number(ValidityFlag) is < 1 or > YearsMax)
+        if (flags.Number(ValidityFlag) < 1)
         {
-            flags.Reject(ValidityFlag, $"1 to {YearsMax} years");
+            flags.Reject(ValidityFlag, "at least 1 year");
         }
 
         flags.Warnings.Add($"--{flag} encrypts but does not authenticate: anybody can connect, or pose as this member. "
             + "Make certificates with 'paxosctl tls create'.");
+        var years = (int)Math.Min(flags.Number(ValidityFlag), YearsMax);
         var folder = Path.Combine(data, "fixtures", side);
         return new PairOptions(new SettingFile($"--{flag}", $"{folder}/cert.pem"), new SettingFile($"--{flag}", $"{folder}/key.pem"))
         {
-            SelfSigned = new([.. urls.Where(url => url.Port is not null).Select(url => url.Host)], (int)flags.Number(ValidityFlag)),
+            SelfSigned = new([.. urls.Where(url => url.Port is not null).Select(url => url.Host)], years),
         };
     }
 
@@ -105,9 +113,9 @@ internal sealed class EtcdTls(GivenFlags flags, EtcdListeners listeners, string 
 
     private bool IsSet(string flag) => flags.Text(flag) is not ("" or "false");
 
-    private void Require(string needed, params string[] dependents)
+    private void Require(string needed, string flag)
     {
-        if (!IsSet(needed) && dependents.FirstOrDefault(IsSet) is { } flag)
+        if (!IsSet(needed) && IsSet(flag))
         {
             flags.Errors.Add(
                 $"--{needed} is missing: --{flag} needs it, and is \"{flags.Text(flag)}\" ({flags.Source(flag)}). Give both or neither.");

@@ -35,7 +35,7 @@ internal sealed record EtcdUrl(string Host, int? Port, bool IsTls)
         // Peer URLs must be all unix:// or all TCP, because gossip carries addresses without a scheme.
         var url = Parse(flags, flag, text);
         if (url is not null && IsForPeers(flag)
-            && url.IsPeerSocket != flags.Text("listen-peer-urls").Contains("unix://", StringComparison.OrdinalIgnoreCase))
+            && url.IsPeerSocket != flags.Text("listen-peer-urls").Split(',').Any(IsSocket))
         {
             flags.Reject(flag, "like --listen-peer-urls: either all peer URLs of a cluster are unix://, or none is", text);
         }
@@ -85,11 +85,15 @@ internal sealed record EtcdUrl(string Host, int? Port, bool IsTls)
         _ => $"{(IsTls ? "https" : "http")}://{Address}",
     };
 
+    private static bool IsSocket(string url) => url.Trim().StartsWith("unix:", StringComparison.OrdinalIgnoreCase);
+
     private static bool IsForPeers(string flag) => flag is "listen-peer-urls" or "initial-advertise-peer-urls" or "initial-cluster";
 
     private static EtcdUrl? Parse(GivenFlags flags, string flag, string text)
     {
-        var (scheme, rest) = text.Split("://", 2) is [var first, var second] ? (first.ToLowerInvariant(), second) : ("", "");
+        // A socket's path may follow the colon at once.
+        var separator = text.Contains("://", StringComparison.Ordinal) || !text.StartsWith("unix", StringComparison.Ordinal) ? "://" : ":";
+        var (scheme, rest) = text.Split(separator, 2) is [var first, var second] ? (first.ToLowerInvariant(), second) : ("", "");
         var isTls = scheme is "https" or "unixs";
         var isForPeers = IsForPeers(flag);
         if (scheme is "unix" or "unixs" && !isForPeers && Encoding.UTF8.GetByteCount(rest) is > 0 and <= PathBytesMax)

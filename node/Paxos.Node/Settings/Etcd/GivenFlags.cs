@@ -9,11 +9,15 @@ namespace Paxos.Node.Settings.Etcd;
 internal sealed class GivenFlags
 {
     private const string ConfigFile = "config-file";
+    private const string CommandLine = "command line";
 
     /// <summary>Variables that are not flags, but control etcd's self-checks. They are ignored.</summary>
     private static readonly string[] SelfCheckVariables = ["ETCD_UNSUPPORTED_ARCH", "ETCD_VERIFY"];
 
     private readonly Dictionary<EtcdFlag, (string Text, string Source)> values = [];
+
+    // The names on the command line, which may begin with experimental-.
+    private readonly Dictionary<EtcdFlag, string> spellings = [];
 
     public GivenFlags(IReadOnlyList<string> arguments, IReadOnlyDictionary<string, string> environment)
     {
@@ -34,7 +38,7 @@ internal sealed class GivenFlags
             ReadEnvironment(environment);
         }
 
-        CheckSupport();
+        Report(EtcdFlagSupport.NoEffect, (_, names, note) => Warnings.Add($"No effect: {names}. {note}."));
         Bitnami.Check(Variables(environment).Where(variable => variable.Flag is null).Select(variable => variable.Name), Errors);
     }
 
@@ -67,6 +71,19 @@ internal sealed class GivenFlags
 
     public void SetDiscovered(string members) => Set(Flag("initial-cluster"), members, "the discovery service");
 
+    /// <summary>Reports the refused flags: with an error where etcd would act on them, and otherwise with a warning.</summary>
+    public void CheckRefused(Func<string, bool> wouldAct) => Report(EtcdFlagSupport.Refused, (flag, names, note) =>
+    {
+        if (wouldAct(flag.Name))
+        {
+            Errors.Add($"Not supported: {names}. {note}.");
+        }
+        else
+        {
+            Warnings.Add($"No effect: {names}. It would change nothing in etcd either.");
+        }
+    });
+
     private static EtcdFlag Flag(string name) => EtcdFlagTable.Find(name) ?? throw new ArgumentException(name, nameof(name));
 
     private static string Suggest(string word, Func<string, string> formatName) =>
@@ -85,7 +102,6 @@ internal sealed class GivenFlags
     private void ReadArguments(IReadOnlyList<string> arguments)
     {
         var remaining = new Queue<string>(arguments);
-        var spellings = new Dictionary<EtcdFlag, string>();
         while (remaining.TryDequeue(out var argument) && !(argument == "--" && remaining.Count == 0))
         {
             if (argument is not ['-', _, ..] or "--")
@@ -123,12 +139,13 @@ internal sealed class GivenFlags
                 Errors.Add($"cannot set --{EtcdFlagTable.Experimental}{flag.Name} and --{flag.Name} at the same time. Keep the second.");
             }
 
-            Set(flag, text, "command line");
+            Set(flag, text, CommandLine);
         }
     }
 
     private void ReadEnvironment(IReadOnlyDictionary<string, string> environment)
     {
+        bool IsSet(string name) => environment.GetValueOrDefault(name, "").Length > 0;
         foreach (var (name, text, flag) in Variables(environment))
         {
             // Container images set ETCD_VERSION, which must not be read as --version.
@@ -136,9 +153,14 @@ internal sealed class GivenFlags
             {
                 Warnings.Add($"The environment variable {name} is not used.{(flag is null ? Suggest(name, EtcdFlag.VariableOf) : "")}");
             }
-            else if (values.TryGetValue(flag, out var other))
+            else if (spellings.TryGetValue(flag, out var spelling) && EtcdFlag.VariableOf(spelling) == name)
             {
-                Errors.Add($"The environment variable {name} conflicts with --{flag.Name} ({other.Source}). Give only one of them.");
+                Errors.Add($"The environment variable {name} conflicts with --{spelling} ({CommandLine}). Give only one of them.");
+            }
+            else if (spelling is not null || (name != EtcdFlag.VariableOf(flag.Name) && IsSet(EtcdFlag.VariableOf(flag.Name))))
+            {
+                // Most versions of etcd know only one of the two spellings.
+                Warnings.Add($"The environment variable {name} is not used: --{flag.Name} is also given in its other spelling.");
             }
             else
             {
@@ -155,7 +177,7 @@ internal sealed class GivenFlags
     private void ReadFile(string path, IReadOnlyDictionary<string, string> environment)
     {
         var unused = values.Keys.Where(flag => flag.Name != ConfigFile).Select(flag => $"--{flag.Name}")
-            .Concat(Variables(environment).Where(variable => variable.Flag is { Name: not ConfigFile }).Select(variable => variable.Name))
+            .Concat(Variables(environment).Where(variable => variable.Flag?.Name != ConfigFile).Select(variable => variable.Name))
             .ToList();
         if (unused.Count > 0)
         {
@@ -180,6 +202,10 @@ internal sealed class GivenFlags
     {
         switch (flag.Normalize(text))
         {
+            // A version of etcd that lacks the flag runs with any value in its variable or key.
+            case null when source != CommandLine && (flag.Support == EtcdFlagSupport.NoEffect || flag.Name == "debug"):
+                Warnings.Add($"--{flag.Name} is not used: it must be {flag.Requirement} ({source}).");
+                break;
             case null:
                 Errors.Add($"--{flag.Name} must be {flag.Requirement}. It is \"{text}\" ({source}).");
                 break;
@@ -192,20 +218,13 @@ internal sealed class GivenFlags
         }
     }
 
-    // Reports unsupported and ineffective flags. The messages omit the values, because some are secrets.
-    private void CheckSupport()
+    // Flags with the same note share a message. It omits the values, because some are secrets.
+    private void Report(EtcdFlagSupport support, Action<EtcdFlag, string, string> report)
     {
-        foreach (var group in values.Where(value => value.Value.Text != value.Key.Default).GroupBy(value => value.Key.Note))
+        var given = values.Where(value => value.Key.Support == support && value.Value.Text != value.Key.Default);
+        foreach (var group in given.GroupBy(value => value.Key.Note))
         {
-            var names = string.Join(", ", group.Select(value => $"--{value.Key.Name} ({value.Value.Source})"));
-            if (group.First().Key.Support == EtcdFlagSupport.Refused)
-            {
-                Errors.Add($"Not supported: {names}. {group.Key}.");
-            }
-            else if (group.First().Key.Support == EtcdFlagSupport.NoEffect)
-            {
-                Warnings.Add($"No effect: {names}. {group.Key}.");
-            }
+            report(group.First().Key, string.Join(", ", group.Select(value => $"--{value.Key.Name} ({value.Value.Source})")), group.Key);
         }
     }
 }

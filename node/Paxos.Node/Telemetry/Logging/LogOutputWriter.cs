@@ -1,4 +1,5 @@
 using System.Text;
+using Paxos.Node.Settings;
 
 namespace Paxos.Node.Telemetry.Logging;
 
@@ -6,7 +7,7 @@ namespace Paxos.Node.Telemetry.Logging;
 /// Replaces standard output, and writes the log to any of <c>stdout</c>, <c>stderr</c> and files. A file is opened for each line, so it
 /// can be rotated without a signal.
 /// </summary>
-internal sealed class LogOutputWriter(IReadOnlyList<string> outputs) : TextWriter
+internal sealed class LogOutputWriter(IReadOnlyList<string> outputs, LogRotation? rotation, TimeProvider timeProvider) : TextWriter
 {
     private readonly Stream standardOutput = Console.OpenStandardOutput();
     private readonly Stream standardError = Console.OpenStandardError();
@@ -15,14 +16,14 @@ internal sealed class LogOutputWriter(IReadOnlyList<string> outputs) : TextWrite
 
     /// <summary>Sends the log to <paramref name="outputs"/>, if there are any. Must be called before logging is set up.</summary>
     /// <returns>An error message for each output that cannot be written.</returns>
-    public static IReadOnlyList<string> Redirect(IReadOnlyList<string> outputs)
+    public static IReadOnlyList<string> Redirect(IReadOnlyList<string> outputs, LogRotation? rotation)
     {
         if (outputs.Count == 0)
         {
             return [];
         }
 
-        var writer = new LogOutputWriter(outputs);
+        var writer = new LogOutputWriter(outputs, rotation, TimeProvider.System);
         Console.SetOut(writer);
         return [.. outputs.Select(output => writer.Append(output, [])).OfType<string>()];
     }
@@ -45,13 +46,22 @@ internal sealed class LogOutputWriter(IReadOnlyList<string> outputs) : TextWrite
         base.Dispose(disposing);
     }
 
+    // If a full file cannot be rotated the line is dropped, as in etcd, so that the file stays within its size.
+    private FileStream Open(string path, int bytes)
+    {
+        if (rotation is not null)
+        {
+            LogRotator.MakeRoom(path, bytes, rotation, timeProvider);
+        }
+
+        return new FileStream(path, FileMode.Append, FileAccess.Write, FileShare.ReadWrite, bufferSize: 0);
+    }
+
     private string? Append(string output, byte[] bytes)
     {
         try
         {
-            using var file = output is "stdout" or "stderr"
-                ? null
-                : new FileStream(output, FileMode.Append, FileAccess.Write, FileShare.ReadWrite, bufferSize: 0);
+            using var file = output is "stdout" or "stderr" ? null : Open(output, bytes.Length);
             (file ?? (output == "stdout" ? standardOutput : standardError)).Write(bytes);
             return null;
         }

@@ -80,7 +80,7 @@ public sealed class EtcdOptionsReaderTests : IDisposable
     [InlineData("grpc-proxy start", "paxos-node --role client")]
     [InlineData("--snapshot-count=many", "must be a whole number. It is \"many\"")]
     [InlineData("--max-txn-ops=", "must be a whole number")]
-    [InlineData("--max-txn-ops=0", "must be above 0")]
+    [InlineData("--heartbeat-interval=0", "must be above 0")]
     [InlineData("--grpc-keepalive-timeout=5", "a duration with its unit")]
     [InlineData("--memory-mlock --experimental-memory-mlock", "at the same time")]
     [InlineData("ETCD_NAME=a --name=b", "ETCD_NAME conflicts with --name")]
@@ -105,10 +105,10 @@ public sealed class EtcdOptionsReaderTests : IDisposable
     [InlineData("--listen-metrics-urls=unixs://a", "must be provided for metrics secure url")]
     [InlineData("--listen-client-urls=unixs://a --cert-file=c", "--key-file is missing")]
     [InlineData("--listen-client-urls=unixs://a --cert-file=c --key-file=k --client-cert-auth", "--trusted-ca-file is missing")]
-    [InlineData("--listen-client-urls=unixs://a --auto-tls --self-signed-cert-validity=0", "1 to 1000 years")]
+    [InlineData("--listen-client-urls=unixs://a --auto-tls --self-signed-cert-validity=0", "at least 1 year")]
     [InlineData("--auth-token=jwt,ttl=soon", "simple, or jwt")]
     [InlineData("--discovery-srv=example.com", "Use --discovery-token")]
-    [InlineData("--force-new-cluster", "paxosctl rescue")]
+    [InlineData("--proxy=on", "--role client")]
     [InlineData("--config-file=/", "that is a folder")]
     public void An_error_is_named_with_its_rule(string start, string expected) =>
         Assert.Contains(expected, Mistake(start), StringComparison.Ordinal);
@@ -121,8 +121,45 @@ public sealed class EtcdOptionsReaderTests : IDisposable
     [InlineData("ETCD_DATADIR=x", "Did you mean 'ETCD_DATA_DIR'?")]
     [InlineData("ETCD_VERSION=3.5.1", "ETCD_VERSION is not used")]
     [InlineData("--heartbeat-interval=1", "uses 10")]
+    [InlineData("--max-txn-ops=0", "--max-txn-ops")]
+    [InlineData("--max-request-bytes=0", "--max-request-bytes")]
+    [InlineData("--auto-compaction-mode=revision --auto-compaction-retention=5m", "5m")]
+    [InlineData("--auto-compaction-retention=100000", "100000")]
+    [InlineData("--auto-compaction-retention=500ms", "uses 1s")]
+    [InlineData("--auto-compaction-mode=off", "--auto-compaction-mode")]
+    [InlineData("--watch-progress-notify-interval=48h", "48h")]
+    [InlineData("--grpc-keepalive-interval=9000h", "9000h")]
+    [InlineData("--force-new-cluster", "--force-new-cluster")]
+    [InlineData("--force-new-cluster --initial-cluster=default=http://a:1,b=http://b:1", "--force-new-cluster")]
+    [InlineData("--enable-log-rotation", "--enable-log-rotation")]
+    [InlineData("--listen-client-urls=unixs://a --cert-file=c --key-file=k --client-crl-file=l", "--client-crl-file")]
+    [InlineData("--listen-peer-urls=https://localhost:1 --peer-cert-file=c --peer-key-file=k --peer-cert-allowed-cn=a", "allowed-cn")]
+    [InlineData("ETCD_EXPERIMENTAL_MAX_TXN_OPS=1 ETCD_MAX_TXN_OPS=2", "ETCD_EXPERIMENTAL_MAX_TXN_OPS")]
+    [InlineData("ETCD_EXPERIMENTAL_MAX_TXN_OPS=1 --max-txn-ops=2", "ETCD_EXPERIMENTAL_MAX_TXN_OPS")]
+    [InlineData("ETCD_ENABLE_V2=yes", "ETCD_ENABLE_V2")]
+    [InlineData("ETCD_DEBUG=yes", "ETCD_DEBUG")]
+    [InlineData("ETCD_PROXY=http://proxy:3128", "ETCD_PROXY")]
+    [InlineData("ETCD_ROOT_PASSWORD=a ETCD_ROOT_PASSWORD_FILE=b", "ETCD_ROOT_PASSWORD is")]
     public void What_is_not_used_as_given_gets_one_warning(string start, string expected) =>
         Assert.Contains(expected, Assert.Single(Read(start).Warnings), StringComparison.Ordinal);
+
+    [Theory]
+    [InlineData("unix:/run/etcd.sock", "/run/etcd.sock")]
+    [InlineData("unix:etcd.sock", "etcd.sock")]
+    public void A_socket_needs_no_two_slashes(string url, string path) =>
+        Assert.Equal($"{Read($"--listen-client-urls={url}").Listeners[1].EndPoint}", path);
+
+    [Fact]
+    public void The_members_in_the_data_folder_need_no_discovery_and_cannot_be_forced_out()
+    {
+        var member = Directory.CreateDirectory($"{folder}/member").FullName;
+        MembersFile.Write(member, ["default=a:1"]);
+        Assert.Single(Read($"--data-dir={folder} --force-new-cluster").Warnings);
+        MembersFile.Write(member, ["default=a:1", "b=b:1"]);
+
+        Assert.Contains("--discovery-srv", Assert.Single(Read($"--data-dir={folder} --discovery-srv=a").Warnings), StringComparison.Ordinal);
+        Assert.Contains("paxosctl rescue", Mistake($"--data-dir={folder} --force-new-cluster"), StringComparison.Ordinal);
+    }
 
     [Fact]
     public void A_configuration_file_replaces_flags_and_variables()
@@ -268,16 +305,16 @@ public sealed class EtcdOptionsReaderTests : IDisposable
     }
 
     [Theory]
-    [InlineData("ETCD_ROOT_PASSWORD=a ETCD_ROOT_PASSWORD_FILE=b")]
     [InlineData("ETCD_ROOT_PASSWORD=a PAXOS_INITIAL_ROOT_PASSWORD_FILE=b")]
     [InlineData("ETCD_ROOT_PASSWORD= ETCD_VOLUME_DIR=/no/volume")]
     [InlineData("ETCD_START_FROM_SNAPSHOT=yes ETCD_VOLUME_DIR=/no/volume")]
     [InlineData("ETCD_CFG_CLIENT_CERT_AUTH=true ETCD_VOLUME_DIR=/no/volume")]
-    [InlineData("ETCD_CFG_QUOTA_BACKEND_BYTES=1 ETCD_VOLUME_DIR=/no/volume")]
     [InlineData("ETCD_CLIENT_CERT_AUTH_FILE=/run/secrets/switch ETCD_VOLUME_DIR=/no/volume")]
-    [InlineData("ETCD_CONF_FILE=/etcd.yaml ETCD_VOLUME_DIR=/no/volume")]
-    [InlineData("ETCD_PASSWORD=secret ETCD_VOLUME_DIR=/no/volume")]
-    [InlineData("ETCD_DATADIR=/data ETCD_VOLUME_DIR=/no/volume")]
+    [InlineData("ETCD_CERT_FILE_FILE=/run/secrets/path ETCD_VOLUME_DIR=/no/volume")]
+    [InlineData("ETCD_START_FROM_SNAPSHOT_FILE=/run/secrets/switch ETCD_VOLUME_DIR=/no/volume")]
+    [InlineData("ETCD_CFG_PEER_CERT_FILE=/a ETCD_VOLUME_DIR=/no/volume")]
+    [InlineData("ETCD_CFG_DATA_DIR=/data ETCD_VOLUME_DIR=/no/volume")]
+    [InlineData("ETCD_CFG_INITIAL_CLUSTER=a=http://a:1 ETCD_VOLUME_DIR=/no/volume")]
     public void A_variable_of_Bitnami_that_cannot_be_followed_stops_the_start(string start) =>
         Assert.Contains(start.Split('=')[0], Mistake(start), StringComparison.Ordinal);
 
@@ -285,8 +322,13 @@ public sealed class EtcdOptionsReaderTests : IDisposable
     [InlineData("ETCD_CLUSTER_DOMAIN=etcd-headless ETCD_VOLUME_DIR=/no/volume")]
     [InlineData("ETCD_START_FROM_SNAPSHOT=no ETCD_VOLUME_DIR=/no/volume")]
     [InlineData("ETCD_ENDPOINTS=etcd:2379 ETCD_VOLUME_DIR=/no/volume")]
-    [InlineData("ETCD_PASSWORD=secret")]
-    public void A_harmless_variable_gets_a_warning_and_so_does_any_outside_the_image(string start) =>
+    [InlineData("ETCD_CFG_QUOTA_BACKEND_BYTES=1 ETCD_VOLUME_DIR=/no/volume")]
+    [InlineData("ETCD_CONF_FILE=/etcd.yaml ETCD_VOLUME_DIR=/no/volume")]
+    [InlineData("ETCD_PASSWORD=secret ETCD_VOLUME_DIR=/no/volume")]
+    [InlineData("ETCD_DATADIR=/data ETCD_VOLUME_DIR=/no/volume")]
+    [InlineData("ETCD_KEY_PREFIX=/app ETCD_VOLUME_DIR=/no/volume")]
+    [InlineData("ETCD_CFG_CERT_FILE=/a")]
+    public void Another_variable_gets_a_warning_and_so_does_any_outside_the_image(string start) =>
         Assert.Contains(start.Split('=')[0], Assert.Single(Read(start).Warnings), StringComparison.Ordinal);
 
     [Fact]
