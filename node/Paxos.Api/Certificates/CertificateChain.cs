@@ -110,8 +110,8 @@ public sealed record CertificateChain(IReadOnlyList<X509Certificate2> Certificat
                 : IsValidFor(leaf, ((SslStream)stream).TargetHostName);
 
             // Returning false would lose the reason.
-            return isNamed && chain.IsValid ? true : throw new AuthenticationException(
-                $"The remote certificate is invalid: {(isNamed ? $"{chain.Faults}" : $"{SslPolicyErrors.RemoteCertificateNameMismatch}")}.");
+            var reason = isNamed ? $"{chain.Faults}" : nameof(SslPolicyErrors.RemoteCertificateNameMismatch);
+            return isNamed && chain.IsValid ? true : throw new AuthenticationException($"The remote certificate is invalid: {reason}.");
         };
     }
 

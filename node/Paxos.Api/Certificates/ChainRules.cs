@@ -19,8 +19,9 @@ public static class ChainRules
         ["2.5.29.15", "2.5.29.17", "2.5.29.19", "2.5.29.30", "2.5.29.31", "2.5.29.37", "2.5.29.32", "2.5.29.33", "2.5.29.36", "2.5.29.54"];
 
     /// <summary>Whether the certificate has no extended key usages, or one that covers <paramref name="usage"/>.</summary>
-    public static bool Allows(this X509Certificate2 certificate, Oid usage) => certificate.Extensions.OfType<X509EnhancedKeyUsageExtension>()
-        .All(listed => listed.EnhancedKeyUsages.Cast<Oid>().Any(oid => oid.Value == usage.Value || oid.Value == AnyUsage));
+    public static bool Allows(this X509Certificate2 certificate, Oid usage) =>
+        certificate.Extensions.OfType<X509EnhancedKeyUsageExtension>()
+            .All(listed => listed.EnhancedKeyUsages.Cast<Oid>().Any(oid => oid.Value == usage.Value || oid.Value == AnyUsage));
 
     /// <param name="path">The leaf first, and a trusted certificate last.</param>
     internal static X509ChainStatusFlags Check(X509Certificate2[] path, Oid? usage, DateTimeOffset? now)

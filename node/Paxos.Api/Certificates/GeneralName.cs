@@ -14,8 +14,13 @@ internal sealed record GeneralName(GeneralNameKind Kind, byte[] Value)
 
     public static IEnumerable<GeneralName> AlternativesOf(X509Certificate2 certificate)
     {
-        var names = certificate.Extensions[AlternativesOid] is { } list ? new AsnReader(list.RawData, AsnEncodingRules.DER).ReadSequence() : null;
-        while (names is { HasData: true })
+        if (certificate.Extensions[AlternativesOid] is not { } extension)
+        {
+            yield break;
+        }
+
+        var names = new AsnReader(extension.RawData, AsnEncodingRules.DER).ReadSequence();
+        while (names.HasData)
         {
             yield return Read(names);
         }

@@ -5,7 +5,7 @@ using System.Text;
 
 namespace Paxos.Api.Certificates;
 
-/// <summary>A CA's name constraints (RFC 5280, section 4.2.1.10) as Go applies them: to alternative names, and not to the subject.</summary>
+/// <summary>A CA's name constraints (RFC 5280, section 4.2.1.10) as Go applies them: to alternative names only.</summary>
 internal static class NameConstraints
 {
     public const string ExtensionOid = "2.5.29.30";
@@ -64,8 +64,8 @@ internal static class NameConstraints
         {
             // The subtree is an address and its mask.
             var length = name.Value.Length;
-            return subtree.Value.Length == 2 * length
-                && Enumerable.Range(0, length).All(index => ((name.Value[index] ^ subtree.Value[index]) & subtree.Value[length + index]) == 0);
+            return subtree.Value.Length == 2 * length && Enumerable.Range(0, length)
+                .All(index => ((name.Value[index] ^ subtree.Value[index]) & subtree.Value[length + index]) == 0);
         }
 
         var domain = DomainOf(name)!;

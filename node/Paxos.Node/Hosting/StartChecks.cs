@@ -44,9 +44,14 @@ internal static class StartChecks
         List<string> warnings = [];
         if (OtherStores.FirstOrDefault(other => Path.Exists(Path.Combine(member.Parent, other.Path))) is ({ } store, var path))
         {
-            // etcd starts there too, and keeps to member/.
             var fact = $"The data folder {member.Parent} has data of {store} ({path}), which this node cannot read.";
-            warnings.Add(options.IsEtcd ? $"{fact} It starts empty." : throw new DataFolderException($"{fact} Give an empty or new folder."));
+            if (!options.IsEtcd)
+            {
+                throw new DataFolderException($"{fact} Give an empty or new folder.");
+            }
+
+            // etcd starts there too, and keeps to member/.
+            warnings.Add($"{fact} It starts empty.");
         }
 
         UnusedVolume.Check(options, member.Parent, warnings);

@@ -33,7 +33,8 @@ internal static partial class UnusedVolume
         var fact = $"The data folder {folder} is on the container's own layer, and would be lost with it.";
         if (options.IsEtcd && Find(mounts, data, folder) is { } place)
         {
-            throw new DataFolderException($"{fact} The volume for {place} is unused. Set data-dir to {place}, or mount the volume at {folder}. "
+            throw new DataFolderException(
+                $"{fact} The volume for {place} is unused. Set data-dir to {place}, or mount the volume at {folder}. "
                 + "For a store that may be lost, mount a tmpfs there.");
         }
 

@@ -88,7 +88,7 @@ internal sealed class NodeCertificates
     /// <param name="host">The host that is dialled. It is verified only for etcd-style certificates, which have no paxos:// URI.</param>
     public PeerHandshake? Dial(string node, string host) => Dialling is null ? null : new PeerHandshake(this, node, host.Trim('[', ']'));
 
-    /// <summary>Verifies a node's certificate. The CA file is optional only with etcd's flags, where the system's CAs are the default.</summary>
+    /// <summary>Verifies a node's certificate. With etcd's flags and no CA file, the system's CAs are trusted.</summary>
     public TlsRefusal? VerifyPeer(
         X509Certificate2 leaf, X509Certificate2Collection intermediates, Oid usage, DateTimeOffset? now, out VerifiedChain? verified)
     {
@@ -100,7 +100,8 @@ internal sealed class NodeCertificates
 
         var chain = CertificateChain.Find(leaf, intermediates, CertificateChain.SystemCas, usage, now);
         return chain.IsValid ? null : new TlsRefusal(
-            RefusalReason.Untrusted, $"The system does not trust the certificate '{leaf.Subject}' ({chain.Faults}). Set peer-trusted-ca-file.");
+            RefusalReason.Untrusted,
+            $"The system does not trust the certificate '{leaf.Subject}' ({chain.Faults}). Set peer-trusted-ca-file.");
     }
 
     private CertificatePair WatchPair(string name, PortKind port, PairOptions pair, params Oid[] usages) =>

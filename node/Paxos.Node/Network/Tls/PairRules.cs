@@ -47,7 +47,7 @@ internal sealed class PairRules(NodeCertificates node, PortKind port, params Oid
             : TrialHandshake.Run(context, Options.Tls.Versions, node.CipherSuites);
         return failure is null
             ? null
-            : Fault(HandshakeRule, $"No handshake succeeds with it ({failure}). Use a key and a signature that fit the version and suites.");
+            : Fault(HandshakeRule, $"No handshake succeeds with it ({failure}). Use a key that fits the TLS version and suites.");
     }
 
     /// <summary>Whether a fault of a loaded certificate still holds: the files of its CAs may have changed.</summary>

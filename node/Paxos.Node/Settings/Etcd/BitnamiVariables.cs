@@ -16,13 +16,15 @@ internal sealed class BitnamiVariables(IReadOnlyDictionary<string, string> envir
 
     private static readonly string[] RestoreSwitches = ["ETCD_START_FROM_SNAPSHOT", "ETCD_DISASTER_RECOVERY"];
 
-    // That image also takes these as ETCD_CFG_NAME or from ETCD_NAME_FILE. Without them the store would be open, or another one.
+    // That image also takes these settings from other variables. Without them the store would be open, or another one.
     private static readonly string[] Decisive =
     [
-        "CERT_FILE", "KEY_FILE", "CA_FILE", "TRUSTED_CA_FILE", "CLIENT_CERT_AUTH", "AUTO_TLS", "PEER_AUTO_TLS", "LISTEN_CLIENT_URLS",
-        "LISTEN_PEER_URLS", "DATA_DIR", "INITIAL_CLUSTER", "INITIAL_CLUSTER_STATE", "DISCOVERY", "DISCOVERY_SRV", "DISCOVERY_TOKEN",
-        "START_FROM_SNAPSHOT", "DISASTER_RECOVERY",
+        "CERT_FILE", "KEY_FILE", "TRUSTED_CA_FILE", "CLIENT_CERT_AUTH", "AUTO_TLS", "PEER_AUTO_TLS", "LISTEN_CLIENT_URLS",
+        "LISTEN_PEER_URLS", "INITIAL_CLUSTER",
     ];
+
+    private static readonly string[] WithFileSuffix = [.. Decisive, "START_FROM_SNAPSHOT", "DISASTER_RECOVERY"];
+    private static readonly string[] WithConfigPrefix = [.. Decisive, "DATA_DIR", "DISCOVERY", "DISCOVERY_SRV", "DISCOVERY_TOKEN"];
 
     // That image writes all variables with these prefixes into the sections for TLS.
     private static readonly string[] TlsPrefixes = [$"{ConfigPrefix}CLIENT_", $"{ConfigPrefix}PEER_"];
@@ -76,7 +78,8 @@ internal sealed class BitnamiVariables(IReadOnlyDictionary<string, string> envir
 
         foreach (var name in unknown)
         {
-            var own = Array.Find(Decisive, it => name == ConfigPrefix + it || name == $"{EtcdFlag.EnvironmentPrefix}{it}_FILE")
+            var own = Array.Find(WithFileSuffix, it => name == $"{EtcdFlag.EnvironmentPrefix}{it}_FILE")
+                ?? Array.Find(WithConfigPrefix, it => name == ConfigPrefix + it)
                 ?? (TlsPrefixes.Any(prefix => name.StartsWith(prefix, StringComparison.Ordinal)) ? name[ConfigPrefix.Length..] : null);
             if (own is not null)
             {

@@ -59,7 +59,7 @@ internal sealed class EtcdTls(GivenFlags flags, EtcdListeners listeners, string 
 
             // etcd would admit whoever has a certificate of any public CA.
             Require(caFlag, checkFlags[0]);
-            WarnOfUnused(flags.Has(caFlag) ? [] : checkFlags[1..], $"Without --{caFlag} callers show no certificate, so anybody can connect");
+            WarnOfUnused(flags.Has(caFlag) ? [] : checkFlags[1..], $"Without --{caFlag} anybody can connect without a certificate");
             return ReadFiles(prefix) is not { } pair ? null : pair with
             {
                 CaFile = File(caFlag),

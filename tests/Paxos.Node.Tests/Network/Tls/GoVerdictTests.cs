@@ -56,7 +56,7 @@ public sealed class GoVerdictTests : IDisposable
     [InlineData("email:a@corp.test", false, "email:a@CORP.test", true)]
     [InlineData("email:a@corp.test", false, "email:b@corp.test", false)]
     [InlineData("dirName:O=other", false, "DNS:a", false)]
-    public void Name_constraints_bind_the_alternative_names_and_not_the_subject(string subtrees, bool areExcluded, string names, bool isValid)
+    public void Name_constraints_bind_only_the_alternative_names(string subtrees, bool areExcluded, string names, bool isValid)
     {
         var root = Issue("CN=root", null, Ca, Constraints(subtrees, areExcluded));
         var team = Issue("CN=team", root, Ca);

@@ -33,7 +33,8 @@ internal static class TestCertificate
         return key is RSA own ? signed.CopyWithPrivateKey(own) : signed.CopyWithPrivateKey((ECDsa)key);
     }
 
-    public static X509Extension Usages(params string[] oids) => new X509EnhancedKeyUsageExtension([.. oids.Select(it => new Oid(it))], false);
+    public static X509Extension Usages(params string[] oids) =>
+        new X509EnhancedKeyUsageExtension([.. oids.Select(it => new Oid(it))], false);
 
     /// <summary>Alternative names, written as for OpenSSL: <c>DNS:a IP:10.0.0.1 URI:b://c email:d@e</c>.</summary>
     public static X509Extension Names(string names)
@@ -75,8 +76,9 @@ internal static class TestCertificate
             return;
         }
 
-        writer.WriteOctetString(
-            parts[0] == "IP" ? [.. parts[1].Split('/').SelectMany(it => IPAddress.Parse(it).GetAddressBytes())] : Encoding.ASCII.GetBytes(parts[1]),
-            tag);
+        var value = parts[0] == "IP"
+            ? [.. parts[1].Split('/').SelectMany(it => IPAddress.Parse(it).GetAddressBytes())]
+            : Encoding.ASCII.GetBytes(parts[1]);
+        writer.WriteOctetString(value, tag);
     }
 }

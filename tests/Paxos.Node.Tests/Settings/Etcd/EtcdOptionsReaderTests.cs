@@ -157,7 +157,9 @@ public sealed class EtcdOptionsReaderTests : IDisposable
         Assert.Single(Read($"--data-dir={folder} --force-new-cluster").Warnings);
         MembersFile.Write(member, ["default=a:1", "b=b:1"]);
 
-        Assert.Contains("--discovery-srv", Assert.Single(Read($"--data-dir={folder} --discovery-srv=a").Warnings), StringComparison.Ordinal);
+        var warning = Assert.Single(Read($"--data-dir={folder} --discovery-srv=a").Warnings);
+
+        Assert.Contains("--discovery-srv", warning, StringComparison.Ordinal);
         Assert.Contains("paxosctl rescue", Mistake($"--data-dir={folder} --force-new-cluster"), StringComparison.Ordinal);
     }
 
