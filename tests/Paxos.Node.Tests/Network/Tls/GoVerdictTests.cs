@@ -96,6 +96,7 @@ public sealed class GoVerdictTests : IDisposable
 
     [Theory]
     [InlineData("ed25519", true)]
+    [InlineData("ed25519-intermediate", true)]
     [InlineData("version-1", true)]
     [InlineData("sha1", false)]
     public void A_signature_of_OpenSSL_is_checked(string name, bool isValid)

@@ -18,6 +18,10 @@ internal sealed class ResponseWriter(ServerCallContext context, SlowCallers slow
     // The protobuf tag of field 1, length-delimited.
     private const byte RangeResponseTag = 0x0A;
 
+    // Formatting so many bytes as JSON takes about a millisecond, and an entry takes as long as a kibibyte beside its own.
+    private const int JsonTurnBytes = 64 << 10;
+    private const int JsonEntryCostBytes = 1 << 10;
+
     private readonly HttpContext http = context.GetHttpContext();
     private readonly SendDeadline deadline = new(context.GetHttpContext(), slowCallers);
     private int unflushedBytes;
@@ -116,8 +120,24 @@ internal sealed class ResponseWriter(ServerCallContext context, SlowCallers slow
         await FlushAsync();
     }
 
-    private static IAsyncEnumerable<byte[]> ReadJsonAsync(StreamedResponse stream, long length, EntryFormat format) =>
-        stream.ReadEntriesAsync(length).Select((entry, index) => Encoding.UTF8.GetBytes((index > 0 ? "," : "") + format.ToJson(entry)));
+    private static async IAsyncEnumerable<byte[]> ReadJsonAsync(StreamedResponse stream, long length, EntryFormat format)
+    {
+        var separator = string.Empty;
+        var formattedBytes = 0;
+        await foreach (var entry in stream.ReadEntriesAsync(length))
+        {
+            // The node may have a single thread for all calls, and this may even be the one that serves its sockets.
+            formattedBytes += JsonEntryCostBytes + entry.Length;
+            if (formattedBytes >= JsonTurnBytes)
+            {
+                formattedBytes = 0;
+                await Task.Yield();
+            }
+
+            yield return Encoding.UTF8.GetBytes(separator + format.ToJson(entry));
+            separator = ",";
+        }
+    }
 
     private static void Copy(ReadOnlySpan<byte> bytes, PipeWriter writer)
     {
