@@ -7,6 +7,8 @@ using System.Text.Json.Nodes;
 using Google.Protobuf;
 using Google.Protobuf.Reflection;
 using Grpc.Core;
+using Paxos.Node.Network;
+using Paxos.Node.Protos.Etcd;
 
 namespace Paxos.Node.ClientApi;
 
@@ -44,7 +46,8 @@ internal static class JsonMessages
         catch (Exception error) when (error is InvalidProtocolBufferException or InvalidJsonException or DecoderFallbackException
             or FormatException or OverflowException or JsonException or InvalidOperationException)
         {
-            throw Malformed(type.Name, error.Message);
+            throw (type == TxnRequest.Descriptor ? TransactionDepth.FindRefusal(TransactionDepth.OfJson(json)) : null)
+                ?? Malformed(type.Name, error.Message);
         }
     }
 

@@ -1,3 +1,4 @@
+using Google.Protobuf;
 using Grpc.Core;
 
 namespace Paxos.Node.Network;
@@ -11,22 +12,23 @@ internal sealed class UntypedMethods : ServiceBinderBase
 
     public override void AddMethod<TRequest, TResponse>(
         Method<TRequest, TResponse> method, UnaryServerMethod<TRequest, TResponse>? handler) =>
-        Add(method, new UnaryServerMethod<object, object>((request, call) => AsUntypedAsync(handler!((TRequest)request, call))));
+        Add(method, new UnaryServerMethod<object, object>((request, call) =>
+            AsUntypedAsync(handler!((TRequest)request, UnreadableRequests.OnStarted(call)))));
 
     public override void AddMethod<TRequest, TResponse>(
         Method<TRequest, TResponse> method, ClientStreamingServerMethod<TRequest, TResponse>? handler) =>
         Add(method, new ClientStreamingServerMethod<object, object>((requests, call) =>
-            AsUntypedAsync(handler!(new TypedReader<TRequest>(requests), call))));
+            AsUntypedAsync(handler!(new TypedReader<TRequest>(requests, method.Name), UnreadableRequests.OnStarted(call)))));
 
     public override void AddMethod<TRequest, TResponse>(
         Method<TRequest, TResponse> method, ServerStreamingServerMethod<TRequest, TResponse>? handler) =>
         Add(method, new ServerStreamingServerMethod<object, object>((request, responses, call) =>
-            handler!((TRequest)request, responses, call)));
+            handler!((TRequest)request, responses, UnreadableRequests.OnStarted(call))));
 
     public override void AddMethod<TRequest, TResponse>(
         Method<TRequest, TResponse> method, DuplexStreamingServerMethod<TRequest, TResponse>? handler) =>
         Add(method, new DuplexStreamingServerMethod<object, object>((requests, responses, call) =>
-            handler!(new TypedReader<TRequest>(requests), responses, call)));
+            handler!(new TypedReader<TRequest>(requests, method.Name), responses, UnreadableRequests.OnStarted(call))));
 
     private static async Task<object> AsUntypedAsync<TResponse>(Task<TResponse> response)
         where TResponse : class => await response;
@@ -35,19 +37,45 @@ internal sealed class UntypedMethods : ServiceBinderBase
         where TMessage : class =>
         new((message, context) => typed.ContextualSerializer((TMessage)message, context), typed.ContextualDeserializer);
 
+    private static Func<DeserializationContext, object> Refusing(IMethod method, Func<DeserializationContext, object> parse) => message =>
+    {
+        try
+        {
+            return parse(message);
+        }
+        catch (InvalidProtocolBufferException failure)
+        {
+            throw UnreadableRequests.Refuse(method, message.PayloadAsReadOnlySequence(), failure);
+        }
+    };
+
     private void Add<TRequest, TResponse>(Method<TRequest, TResponse> typed, Delegate handler)
         where TRequest : class
         where TResponse : class
     {
         var requests = AsUntyped(typed.RequestMarshaller);
+        requests = new(requests.ContextualSerializer, Refusing(typed, requests.ContextualDeserializer));
         Methods.Add(new(typed.Type, typed.ServiceName, typed.Name, requests, AsUntyped(typed.ResponseMarshaller)));
         Handlers.Add(handler);
     }
 
-    private sealed class TypedReader<TRequest>(IAsyncStreamReader<object> requests) : IAsyncStreamReader<TRequest>
+    private sealed class TypedReader<TRequest>(IAsyncStreamReader<object> requests, string method) : IAsyncStreamReader<TRequest>
     {
         public TRequest Current => (TRequest)requests.Current;
 
-        public Task<bool> MoveNext(CancellationToken cancellationToken) => requests.MoveNext(cancellationToken);
+        public Task<bool> MoveNext(CancellationToken cancellationToken) =>
+            requests.MoveNext(cancellationToken) is var next && next.IsCompletedSuccessfully ? next : AwaitAsync(next);
+
+        private async Task<bool> AwaitAsync(Task<bool> next)
+        {
+            try
+            {
+                return await next;
+            }
+            catch (Exception failure) when (UnreadableRequests.IsFraming(failure))
+            {
+                throw UnreadableRequests.Refuse(method, failure.Message);
+            }
+        }
     }
 }

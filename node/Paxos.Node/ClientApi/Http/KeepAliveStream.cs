@@ -75,7 +75,7 @@ internal sealed class KeepAliveStream(HttpContext http, int messageBytesMax)
         if (flag != 0)
         {
             throw Failure(
-                flag == 1 ? StatusCode.Internal : StatusCode.Unknown,
+                flag == 1 ? StatusCode.Internal : StatusCode.InvalidArgument,
                 $"A message's compression flag must be 0 in a call without grpc-encoding. It is {flag}.");
         }
 
@@ -96,7 +96,7 @@ internal sealed class KeepAliveStream(HttpContext http, int messageBytesMax)
         }
         catch (InvalidProtocolBufferException failure)
         {
-            throw Failure(StatusCode.Unknown, $"The message is not a LeaseKeepAliveRequest. {failure.Message}");
+            throw Failure(StatusCode.InvalidArgument, $"The message is not a LeaseKeepAliveRequest. {failure.Message}");
         }
     }
 }

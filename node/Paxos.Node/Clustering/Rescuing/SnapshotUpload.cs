@@ -1,4 +1,3 @@
-using Google.Protobuf;
 using Grpc.Core;
 using Paxos.Api.Backups;
 using Paxos.Api.Files;
@@ -72,7 +71,7 @@ internal sealed class SnapshotUpload(AdminRelay relay, RoleReader reader, NodeOp
         {
             return await parts.MoveNext(patience.Token);
         }
-        catch (Exception failure) when (failure is OperationCanceledException or (IOException and not InvalidProtocolBufferException))
+        catch (Exception failure) when (failure is OperationCanceledException or IOException)
         {
             throw Failure(StatusCode.Aborted, $"The upload broke off, or sent nothing for {SilenceMax.TotalSeconds} s. Send it again.");
         }

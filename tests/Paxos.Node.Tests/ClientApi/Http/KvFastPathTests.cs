@@ -26,7 +26,7 @@ public sealed class KvFastPathTests
     {
         { "whole", true }, { "compressed", true }, { "long", true }, { "empty", false }, { "no key", false }, { "no lease", false },
         { "cut prefix", false }, { "cut message", false }, { "two messages", false }, { "no protobuf", false }, { "huge length", false },
-        { "unknown flag", false },
+        { "unknown flag", false }, { "damaged compression", false }, { "length above 2 GiB", false },
     };
 
     [Theory]
@@ -40,7 +40,26 @@ public sealed class KvFastPathTests
 
         Assert.Equal(await CallAsync(ordinary, Unusual, BodyOf(name), partBytes: int.MaxValue), answer);
         Assert.Equal(isStored, answer.Status == "0");
+        Assert.NotEqual("2", answer.Status);
         Assert.Equal(isStored ? 1 : 0, (await fast.Kv.RangeAsync(new RangeRequest { Key = EtcdPort.Bytes("k") })).Count);
+    }
+
+    [Theory]
+    [InlineData("KV/RangeStream")]
+    [InlineData("Watch/Watch")]
+    [InlineData("Lease/LeaseGrant")]
+    [InlineData("Cluster/MemberUpdate")]
+    public async Task Every_kind_of_call_refuses_an_unreadable_request_as_invalid(string method)
+    {
+        await using var port = await EtcdPort.StartAsync();
+
+        foreach (var name in new[] { "no protobuf", "unknown flag", "damaged compression", "length above 2 GiB" })
+        {
+            var answer = await CallAsync(port, Usual, BodyOf(name), int.MaxValue, method);
+
+            Assert.Equal((name, "3"), (name, answer.Status));
+            Assert.Contains(method.Split('/')[1], answer.Message, StringComparison.Ordinal);
+        }
     }
 
     [Theory]
@@ -85,8 +104,8 @@ public sealed class KvFastPathTests
     [InlineData("000000", "13")]
     [InlineData("00000000020807" + "000000000208", "13")]
     [InlineData("01000000020807", "13")]
-    [InlineData("02000000020807", "2")]
-    [InlineData("00000000020807" + "0000000002FFFF", "2")]
+    [InlineData("02000000020807", "3")]
+    [InlineData("00000000020807" + "0000000002FFFF", "3")]
     [InlineData("007FFFFFFF", "8")]
     public async Task Both_ways_give_renewals_the_same_responses_and_status_code(string hex, string status)
     {
@@ -149,6 +168,8 @@ public sealed class KvFastPathTests
         "two messages" => [.. Frame(Put), .. Frame(Put)],
         "no protobuf" => Frame([0xff, 0xff]),
         "huge length" => [0, 0x7f, 0xff, 0xff, 0xff],
+        "length above 2 GiB" => [0, 0xff, 0xff, 0xff, 0xff],
+        "damaged compression" => Frame(Put, flag: 1),
         _ => Frame(Put, flag: 2),
     };
 

@@ -97,7 +97,8 @@ public sealed class NodeIdentityTests(TlsNodes nodes) : IClassFixture<TlsNodes>
                 var code = (await CallAsync(channel, method, [0xff])).StatusCode;
 
                 // A stream that ends well without a response is an internal error to a caller that expects one.
-                var isLetIn = code is StatusCode.Unknown or StatusCode.OK || (code == StatusCode.Internal && method.IsServerStreaming);
+                var isLetIn = code is StatusCode.InvalidArgument or StatusCode.OK
+                    || (code == StatusCode.Internal && method.IsServerStreaming);
                 reached.AddRange(code == StatusCode.PermissionDenied ? [] : [isLetIn ? method.Name : $"{code}"]);
             }
 

@@ -60,6 +60,7 @@ internal static class EtcdApi
         endpoints.Use(services.GetRequiredService<CallGuard>().InvokeAsync);
         endpoints.Use(services.GetRequiredService<StreamAdmission>().InvokeAsync);
         endpoints.Use(services.GetRequiredService<RequestAdmission>().InvokeAsync);
+        endpoints.Use(UnreadableRequests.InvokeAsync);
         var metering = new CallMetering(services.GetRequiredService<NodeMeters>());
         endpoints.MapGrpcService<KvService>().WithMetadata(clientPorts).Add(metering.Wrap);
         endpoints.MapGrpcService<WatchService>().WithMetadata(clientPorts).Add(metering.Wrap);

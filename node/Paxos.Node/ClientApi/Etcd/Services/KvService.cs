@@ -1,6 +1,7 @@
 using Google.Protobuf;
 using Grpc.Core;
 using Paxos.Node.ClientApi.Etcd.Responses;
+using Paxos.Node.Network;
 using Paxos.Node.Protos.Etcd;
 using Paxos.Node.Settings;
 using Paxos.Protocol.Messages;
@@ -44,6 +45,11 @@ internal sealed class KvService(EtcdStore store, KvResponder responder, NodeOpti
 
     public override Task<TxnResponse> Txn(TxnRequest request, ServerCallContext context)
     {
+        if (TransactionDepth.FindRefusal(TransactionDepth.Of(request)) is { } refusal)
+        {
+            throw refusal;
+        }
+
         var operation = EtcdOperations.ToOperation(request);
         var kind = EtcdOperations.KindOf(request);
         if (kind == RequestKind.Write)
