@@ -4,6 +4,7 @@ using k8s.Exceptions;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
+using Paxos.Api.Network;
 using Paxos.Kubernetes.Connection;
 using Paxos.Operator;
 using Paxos.Operator.Clusters;
@@ -53,7 +54,8 @@ static async Task<int> CheckAsync(OperatorOptions options, Uri address, Cancella
         return NoConnectionExitCode;
     }
 
-    using var web = new HttpClient { Timeout = TimeSpan.FromSeconds(3) };
+    using var handler = new SocketsHttpHandler { ConnectCallback = SocketDialler.ConnectAsync };
+    using var web = new HttpClient(handler) { Timeout = TimeSpan.FromSeconds(3) };
     var check = new InstallationCheck(
         host.Services.GetRequiredService<KubernetesClient>(), web, options.Settings, TimeProvider.System);
     return await check.RunAsync(address, Console.Out, cancellationToken) ? 0 : 1;

@@ -1,5 +1,6 @@
 using System.Globalization;
 using System.Net.Sockets;
+using Paxos.Api.Network;
 using Paxos.Cli.Failures;
 using Paxos.Cli.Security;
 
@@ -59,12 +60,13 @@ internal readonly record struct Endpoint(string Host, int Port)
     /// <summary>Whether the port accepts connections. One that does not refuse at once counts as listening.</summary>
     public async Task<bool> IsListeningAsync(CancellationToken cancellationToken)
     {
-        using var socket = new Socket(SocketType.Stream, ProtocolType.Tcp);
         using var probeTimeout = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
         probeTimeout.CancelAfter(ProbeTimeout);
         try
         {
-            await socket.ConnectAsync(Host, Port, probeTimeout.Token);
+            var addresses = await HostResolver.Default.ResolveAsync(Host, probeTimeout.Token);
+            await using var connection = await SocketDialler.ConnectAsync(
+                addresses, Port, (target, token) => SocketDialler.OpenAsync(target, localAddress: null, token), probeTimeout.Token);
             return true;
         }
         catch (SocketException)

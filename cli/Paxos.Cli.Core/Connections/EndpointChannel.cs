@@ -18,12 +18,6 @@ namespace Paxos.Cli.Connections;
 /// </summary>
 internal sealed class EndpointChannel : IDisposable
 {
-    /// <summary>The wait before the next address is tried in parallel. It allows for the few round trips of a connection setup.</summary>
-    public static readonly TimeSpan ConnectionAttemptDelay = TimeSpan.FromMilliseconds(250);
-
-    // A name may have many addresses, and trying all of them would take too long.
-    private const int AddressesMax = 16;
-
     // While users or roles are being modified, etcd may reject a token that it has just issued.
     private const int LoginAttemptsMax = 3;
 
@@ -119,7 +113,7 @@ internal sealed class EndpointChannel : IDisposable
 
     /// <summary>Completes when the endpoint has responded on a connection, or after the time that a working endpoint needs.</summary>
     public Task WaitForHandshakeAsync(CancellationToken cancellationToken) =>
-        Task.WhenAny(handshake.Task, Task.Delay(ConnectionAttemptDelay, cancellationToken));
+        Task.WhenAny(handshake.Task, Task.Delay(SocketDialler.AttemptDelay, cancellationToken));
 
     /// <summary>Makes the handshakes on a connection that carries no call.</summary>
     /// <exception cref="IOException">A handshake failed.</exception>
@@ -204,16 +198,14 @@ internal sealed class EndpointChannel : IDisposable
     private async Task<Stream> DialAsync(CancellationToken cancellationToken)
     {
         var addresses = await HostResolver.Default.ResolveAsync(Endpoint.Host, cancellationToken);
-        var attempts = addresses.Take(AddressesMax).Select(address => new Hedging.Attempt<Stream>(
-            token => AttemptAsync(address, token), token => Task.Delay(ConnectionAttemptDelay, token)));
-        return await Hedging.FirstResultAsync([.. attempts], cancellationToken);
+        return await SocketDialler.ConnectAsync(addresses, Endpoint.Port, AttemptAsync, cancellationToken);
 
         // Remember a handshake error: it is more informative than "connection refused" from another address of the same host.
-        async Task<Stream> AttemptAsync(IPAddress address, CancellationToken token)
+        async Task<Stream> AttemptAsync(IPEndPoint target, CancellationToken token)
         {
             try
             {
-                return await OpenAsync(address, token);
+                return await ShakeHandsAsync(await SocketDialler.OpenAsync(target, localAddress: null, token), token);
             }
             catch (IOException exception)
             {
@@ -229,21 +221,6 @@ internal sealed class EndpointChannel : IDisposable
         SocketException { SocketErrorCode: SocketError.TryAgain } => "no name server responds",
         _ => exception.Message,
     };
-
-    private async Task<Stream> OpenAsync(IPAddress address, CancellationToken cancellationToken)
-    {
-        var socket = new Socket(address.AddressFamily, SocketType.Stream, ProtocolType.Tcp) { NoDelay = true };
-        try
-        {
-            await socket.ConnectAsync(address, Endpoint.Port, cancellationToken);
-            return await ShakeHandsAsync(new NetworkStream(socket, ownsSocket: true), cancellationToken);
-        }
-        catch
-        {
-            socket.Dispose();
-            throw;
-        }
-    }
 
     private async Task<Stream> ShakeHandsAsync(Stream connection, CancellationToken cancellationToken)
     {

@@ -1,5 +1,6 @@
 using System.Globalization;
 using System.Net.Sockets;
+using Paxos.Api.Network;
 using Paxos.Cli.CommandLine;
 using Paxos.Cli.Security;
 using Paxos.Cli.Tls;
@@ -29,7 +30,7 @@ internal sealed class KnownStacks(Func<string, string?> readVariable)
             var settings = new ClientSettings(new(SecretFile.Read("The CA", files.Authority!)));
             var attempts = endpoints.Select(endpoint => new Hedging.Attempt<bool>(
                 token => ProbeAsync(endpoint with { Settings = settings }, token),
-                token => Task.Delay(EndpointChannel.ConnectionAttemptDelay, token)));
+                token => Task.Delay(SocketDialler.AttemptDelay, token)));
             try
             {
                 await Hedging.FirstResultAsync([.. attempts], cancellationToken);

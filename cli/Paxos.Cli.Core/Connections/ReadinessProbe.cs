@@ -1,4 +1,5 @@
 using System.Security.Authentication;
+using Paxos.Api.Network;
 using Paxos.Cli.Security;
 
 namespace Paxos.Cli.Connections;
@@ -11,8 +12,11 @@ internal sealed class ReadinessProbe(TimeSpan timeout, ClientTls? tls = null) : 
     // A longer response cannot come from a node, so it is not shown. A restore that waits may list several histories.
     private const int ReasonLengthMax = 2_000;
 
-    private readonly HttpClient client =
-        new(new SocketsHttpHandler { UseProxy = false, SslOptions = tls?.CreateOptions() }) { Timeout = timeout };
+    private readonly HttpClient client = new(
+        new SocketsHttpHandler { UseProxy = false, ConnectCallback = SocketDialler.ConnectAsync, SslOptions = tls?.CreateOptions() })
+    {
+        Timeout = timeout,
+    };
 
     /// <summary>The reason why a node is not ready; null when it is.</summary>
     public async Task<string?> ReadNotReadyReasonAsync(string host, int webPort, CancellationToken cancellationToken)

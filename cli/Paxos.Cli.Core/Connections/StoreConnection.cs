@@ -1,5 +1,6 @@
 using Google.Protobuf;
 using Grpc.Core;
+using Paxos.Api.Network;
 using Paxos.Cli.CommandLine;
 using Paxos.Cli.Failures;
 using Paxos.Node.Protos.Etcd;

@@ -59,7 +59,7 @@ internal static class MemberChangeCommands
     {
         var id = Id();
         var urls = PeerUrls();
-        var command = new EtcdctlCommand("update", "Changes the address of a member that has not started.") { id, urls };
+        var command = new EtcdctlCommand("update", "Changes the address at which the other members reach a member.") { id, urls };
         return binder.Bind(command, async (parsed, context, printer, cancellationToken) =>
         {
             var request = new MemberUpdateRequest { ID = ParseId(parsed.GetValue(id)), PeerURLs = { ParseUrls(parsed.GetValue(urls)) } };

@@ -70,9 +70,12 @@ internal sealed class AdminRelay(INodeStatusSource status, AddressBook addresses
         using var deadline = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
         var timeout = TimeoutFor(name);
         deadline.CancelAfter(timeout);
-        var address = status.Current.Members.FirstOrDefault(member => member.Name == name)?.PeerAddress ?? addresses.Find(name);
-        return address is { Length: > 0 }
-            ? await dialler.ConnectAsync(name, address, timeout, deadline.Token)
+
+        // The book hears of a member in gossip a little later than the status does.
+        var gossiped = status.Current.Members.Where(member => member.Name == name && member.PeerAddress.Length > 0);
+        string[] known = [.. addresses.FindAll(name).Union(gossiped.Select(member => member.PeerAddress))];
+        return known.Length > 0
+            ? await dialler.ConnectAsync(name, known, timeout, deadline.Token)
             : throw new RpcException(new Status(StatusCode.NotFound, $"{status.Current.Name} knows no member '{name}'."));
     }
 

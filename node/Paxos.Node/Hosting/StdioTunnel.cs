@@ -27,7 +27,7 @@ internal static class StdioTunnel
         try
         {
             using var limit = new CancellationTokenSource(ConnectTimeout);
-            await using var connection = await SocketDialler.ConnectAsync(new DnsEndPoint(target.Host, target.Port), null, limit.Token);
+            await using var connection = await SocketDialler.ConnectAsync(new DnsEndPoint(target.Host, target.Port), limit.Token);
             var sending = CopyAsync(Console.OpenStandardInput(), connection);
             await await Task.WhenAny(sending, CopyAsync(connection, Console.OpenStandardOutput()));
             return NodeExitCode.Done;

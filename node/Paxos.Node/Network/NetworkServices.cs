@@ -9,6 +9,7 @@ using Paxos.Node.Network.Connections;
 using Paxos.Node.Network.Peers;
 using Paxos.Node.Network.Tls;
 using Paxos.Node.Settings;
+using Paxos.Node.Settings.Etcd;
 using Paxos.Node.Settings.Memory;
 using Paxos.Node.Telemetry.Logging;
 using Paxos.Node.Telemetry.Metering;
@@ -62,6 +63,7 @@ internal static class NetworkServices
         services.AddSingleton(provider => new NodeIdentity(options.Name, options.PeerAddress, options.Token)
         {
             ClusterName = options.Tls.ClusterName,
+            Addresses = provider.GetRequiredService<AddressBook>(),
             Closed = provider.GetRequiredService<ClosedMark>(),
         });
         if (options.IsEtcd)
@@ -69,7 +71,7 @@ internal static class NetworkServices
             services.AddSingleton<MemberAdmission>();
         }
 
-        services.AddSingleton(new AddressBook(options.Acceptors.Concat(options.Peers)));
+        services.AddSingleton(CreateAddressBook(options));
         services.AddSingleton<IReadOnlyList<NodeId>>([.. options.Roles.Select(role => new NodeId(options.Name, role))]);
         services.AddHook<IRoleEventObserver, PeerEvents>();
         services.AddSingleton<ClusterIdFilter>();
@@ -95,6 +97,7 @@ internal static class NetworkServices
             provider.GetRequiredService<ILogger<PeerLink>>())
         {
             Budget = new LinkBudget { BytesMax = Math.Max(options.Memory.MessageBytes, LinkBudget.BytesMin) },
+            Cluster = provider.GetRequiredService<ClusterIdFilter>(),
         }));
         services.AddSingleton<IPeerSender>(provider => provider.GetRequiredService<PeerLinks>());
         services.AddHook<ITickObserver, ClusterIdObserver>();
@@ -104,6 +107,15 @@ internal static class NetworkServices
         services.AddSingleton<PeerService>();
         services.AddSingleton<AdminService>();
         services.AddGrpcServer().AddServiceOptions<PeerService>(grpc => grpc.MaxReceiveMessageSize = WireMapping.FrameBytesMax);
+    }
+
+    private static AddressBook CreateAddressBook(NodeOptions options)
+    {
+        NamedEndpoint[] listed = [.. options.Acceptors, .. options.Peers];
+        var saved = options is { IsEtcd: false, Data: { } data }
+            ? MembersFile.UnlessOutdated(MembersFile.Read(data, []), listed, options.Name, options.PeerAddress)
+            : options.SavedMembers;
+        return AddressBook.For(options.Name, options.PeerAddress, listed, saved);
     }
 
     private static void AddPorts(IServiceCollection services)

@@ -54,6 +54,9 @@ internal sealed record NodeOptions
     /// <summary>Further nodes to find the cluster through; may repeat acceptors, and name this node.</summary>
     public required IReadOnlyList<NamedEndpoint> Peers { get; init; }
 
+    /// <summary>With etcd's flags, the addresses that the data folder has for the members; none if the flags are newer.</summary>
+    public IReadOnlyList<NamedEndpoint> SavedMembers { get; init; } = [];
+
     /// <summary>The only cluster to belong to; 0 for whichever the acceptors form.</summary>
     public required ulong ClusterId { get; init; }
 

@@ -6,6 +6,7 @@ using k8s.Authentication;
 using k8s.Exceptions;
 using k8s.KubeConfigModels;
 using Paxos.Api.Certificates;
+using Paxos.Api.Network;
 
 namespace Paxos.Kubernetes.Connection;
 
@@ -81,6 +82,7 @@ internal static class KubeconfigConnection
         connection.SslCaCerts = null;
         connection.FirstMessageHandlerSetup = handler =>
         {
+            handler.ConnectCallback = SocketDialler.ConnectAsync;
             handler.Proxy = proxy ?? handler.Proxy;
             if (authorities is not null)
             {

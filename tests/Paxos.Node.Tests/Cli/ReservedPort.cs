@@ -10,14 +10,17 @@ internal sealed class ReservedPort : IDisposable
 
     private readonly Socket filler = new(SocketType.Stream, ProtocolType.Tcp);
 
-    private ReservedPort(int? backlog)
+    private ReservedPort(int? backlog, int besidePort = 0)
     {
-        socket.Bind(new IPEndPoint(IPAddress.Loopback, 0));
+        socket.Bind(new IPEndPoint(besidePort == 0 ? IPAddress.Loopback : OtherAddress, besidePort));
         if (backlog is { } waiting)
         {
             socket.Listen(waiting);
         }
     }
+
+    /// <summary>A second address of this machine.</summary>
+    public static IPAddress OtherAddress { get; } = IPAddress.Parse("127.0.0.2");
 
     public int Number => ((IPEndPoint)socket.LocalEndPoint!).Port;
 
@@ -30,10 +33,11 @@ internal sealed class ReservedPort : IDisposable
     public static ReservedPort Silent() => new(backlog: 128);
 
     /// <summary>Connections get no response at all: their queue is full, so the system drops the packets.</summary>
-    public static async Task<ReservedPort> DroppingAsync()
+    /// <param name="besidePort">Takes this port of <see cref="OtherAddress"/>.</param>
+    public static async Task<ReservedPort> DroppingAsync(int besidePort = 0)
     {
-        var port = new ReservedPort(backlog: 0);
-        await port.filler.ConnectAsync(IPAddress.Loopback, port.Number);
+        var port = new ReservedPort(backlog: 0, besidePort);
+        await port.filler.ConnectAsync(port.socket.LocalEndPoint!);
         return port;
     }
 

@@ -1,6 +1,7 @@
 using System.CommandLine;
 using System.Globalization;
 using Google.Protobuf;
+using Paxos.Api.Network;
 using Paxos.Cli.CommandLine;
 using Paxos.Cli.Commands;
 using Paxos.Cli.Failures;
@@ -118,7 +119,13 @@ internal static class CheckCommand
     private static async Task<double> ReadMemoryAsync(
         CommandContext context, EtcdctlPrinter printer, Endpoint endpoint, string phase, CancellationToken cancellationToken)
     {
-        var handler = new SocketsHttpHandler { UseProxy = false, AllowAutoRedirect = false, SslOptions = endpoint.Tls?.CreateOptions() };
+        var handler = new SocketsHttpHandler
+        {
+            UseProxy = false,
+            AllowAutoRedirect = false,
+            ConnectCallback = SocketDialler.ConnectAsync,
+            SslOptions = endpoint.Tls?.CreateOptions(),
+        };
         using var client = new HttpClient(handler)
         {
             Timeout = context.Timeout,

@@ -13,7 +13,10 @@ internal sealed class ClusterIdFilter
 {
     private ulong ownId;
 
-    public bool HasCluster => Volatile.Read(ref ownId) != 0;
+    /// <summary>0 while it is unknown.</summary>
+    public ulong ClusterId => Volatile.Read(ref ownId);
+
+    public bool HasCluster => ClusterId != 0;
 
     /// <summary>Sets the cluster that all roles of this process belong to; 0 while they know none or differ.</summary>
     public void SetClusterId(ulong clusterId) => Volatile.Write(ref ownId, clusterId);

@@ -15,7 +15,7 @@ internal sealed class MemberAdmission(NodeOptions options, NodeIdentity self, Ad
     {
         var known = status.Last;
         var listed = options.Acceptors.Concat(options.Peers).Where(node => node.Name == name).Select(node => node.Address)
-            .Append(addresses.Find(name)).OfType<string>().ToList();
+            .Concat(addresses.FindLearnt(name)).ToList();
 
         // The flags and gossip still name a member that was removed.
         var isVoter = known.Acceptors.Any(acceptor => acceptor.Name == name);

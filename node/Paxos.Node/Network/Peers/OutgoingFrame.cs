@@ -29,6 +29,7 @@ internal sealed class OutgoingFrame(LinkFrame content, NodeIdentity self)
             Version = content.Epoch == 0 ? MessageCodec.Version : MessageCodec.ReconfiguredVersion,
             Sender = self.Name,
             SenderAddress = self.PeerAddress,
+            AssignedAddress = self.AssignedAddress,
             ClusterId = content.ClusterId,
             IsClosed = self.Closed?.Covers(content.ClusterId) == true,
             Epoch = content.Epoch,

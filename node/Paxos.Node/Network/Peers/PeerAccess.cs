@@ -7,6 +7,7 @@ namespace Paxos.Node.Network.Peers;
 
 /// <summary>
 /// Authorizes calls on a peer port with TLS or etcd's flags. It runs before routing, so a method without a rule is refused.
+/// Any peer port refuses a call that is meant for another node.
 /// </summary>
 /// <param name="members">Null without etcd's flags.</param>
 internal sealed class PeerAccess(NodeOptions options, AuditLog audit, MemberAdmission? members = null) : IStartupFilter
@@ -45,8 +46,7 @@ internal sealed class PeerAccess(NodeOptions options, AuditLog audit, MemberAdmi
         ["/paxos.v1.Reports/AskStore"] = NodeRoles,
     };
 
-    public Action<IApplicationBuilder> Configure(Action<IApplicationBuilder> next) =>
-        options.Tls.Peer is null && members is null ? next : app => next(app.Use(Wrap));
+    public Action<IApplicationBuilder> Configure(Action<IApplicationBuilder> next) => app => next(app.Use(Wrap));
 
     private RequestDelegate Wrap(RequestDelegate next) => http =>
     {
@@ -65,6 +65,19 @@ internal sealed class PeerAccess(NodeOptions options, AuditLog audit, MemberAdmi
     {
         var method = http.Request.Path.Value ?? "";
         var cluster = options.Tls.ClusterName;
+
+        // A stream of frames tells its caller who has received it instead.
+        var isStream = method.StartsWith("/paxos.v1.Peer/", StringComparison.Ordinal);
+        if (!isStream && http.Request.Headers[PeerConnection.ReceiverHeader] is [var receiver] && receiver != options.Name)
+        {
+            return new Status(StatusCode.Unavailable, $"{receiver} does not respond on {http.Request.Host}: {options.Name} is there.");
+        }
+
+        if (options.Tls.Peer is null && members is null)
+        {
+            return null;
+        }
+
         if (!Rules.TryGetValue(method, out var roles))
         {
             return new Status(StatusCode.Unimplemented, $"The peer port of {options.Name} does not serve {method}. Try a client port.");
@@ -72,7 +85,7 @@ internal sealed class PeerAccess(NodeOptions options, AuditLog audit, MemberAdmi
 
         // The frames of a stream name their sender themselves.
         var caller = http.Features.Get<RemoteIdentity>();
-        if (members is not null && caller is not { Uris.Count: > 0 } && !method.StartsWith("/paxos.v1.Peer/", StringComparison.Ordinal)
+        if (members is not null && caller is not { Uris.Count: > 0 } && !isStream
             && !members.AdmitsCall(http.Request.Headers[PeerPasses.ShownHeader]))
         {
             var advice = $"The peer port of {options.Name} serves only the members. Call a client URL.";

@@ -1,8 +1,26 @@
+using System.Globalization;
 using System.Net.Security;
 using Grpc.Core;
 using Paxos.Node.Protos;
 
 namespace Paxos.Node.Network.Peers;
+
+/// <summary>The process that has accepted a stream of frames, as the headers of its response describe it.</summary>
+/// <param name="Name">Null if it runs 0.8.0, which does not tell.</param>
+/// <param name="ClusterId">0 if it knows no cluster, or does not tell.</param>
+internal sealed record StreamReceiver(string? Name, ulong ClusterId)
+{
+    private const string FeaturesHeader = "paxos-features";
+    private const string ClusterHeader = "paxos-cluster";
+
+    /// <returns>Null if these are not the headers of an accepted stream.</returns>
+    public static StreamReceiver? Read(Metadata headers) => headers.GetValue(FeaturesHeader) is null ? null : new(
+        headers.GetValue(PeerConnection.ReceiverHeader),
+        ulong.TryParse(headers.GetValue(ClusterHeader), NumberStyles.HexNumber, CultureInfo.InvariantCulture, out var id) ? id : 0);
+
+    public static Metadata Write(string name, ulong clusterId) =>
+        [new(FeaturesHeader, "1"), new(PeerConnection.ReceiverHeader, name), new(ClusterHeader, $"{clusterId:x16}")];
+}
 
 /// <summary>A connection to a peer, and the call on it that carries frames and their receipts.</summary>
 /// <param name="certificate">This node's certificate when the connection was opened.</param>
@@ -27,6 +45,16 @@ internal sealed class PeerCall(PeerConnection connection, SslStreamCertificateCo
     /// <summary>Completes when the peer ends the call; throws when the call breaks.</summary>
     public Task Ended { get; private set; } = Task.CompletedTask;
 
+    /// <summary>Null until the call is open, and if it was rejected at once.</summary>
+    public StreamReceiver? Receiver { get; private set; }
+
+    /// <summary>
+    /// Whether a call failed because of its connection or its other end. A write may also fail with an error of its HTTP/2 stream, or
+    /// because the call has ended meanwhile.
+    /// </summary>
+    public static bool IsBroken(Exception failure) => failure is RpcException or TimeoutException or IOException
+        or HttpRequestException or InvalidOperationException or OperationCanceledException;
+
     /// <summary>Starts the call, once, and waits for the peer's first response.</summary>
     public Task OpenAsync(CancellationToken cancellationToken) => opening ??= StartAsync(cancellationToken);
 
@@ -42,7 +70,7 @@ internal sealed class PeerCall(PeerConnection connection, SslStreamCertificateCo
         var options = new CallOptions(headers, cancellationToken: cancellationToken);
         paced = invoker.AsyncDuplexStreamingCall(PacedMethod, host: null, options);
         Ended = ReadReceiptsAsync(paced.ResponseStream, cancellationToken);
-        await paced.ResponseHeadersAsync;
+        Receiver = StreamReceiver.Read(await paced.ResponseHeadersAsync);
     }
 
     private async Task ReadReceiptsAsync(IAsyncStreamReader<Receipt> receipts, CancellationToken cancellationToken)

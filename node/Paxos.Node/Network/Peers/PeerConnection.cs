@@ -6,6 +6,9 @@ namespace Paxos.Node.Network.Peers;
 /// <summary>One connection to another node's peer port. It is never opened again: the next one may have another address or CA.</summary>
 internal sealed class PeerConnection : IDisposable
 {
+    /// <summary>The header with the name of the node for which a call is meant. Another node may have its address by now.</summary>
+    public const string ReceiverHeader = "paxos-receiver";
+
     /// <summary>Large, because one snapshot message holds a page of the store, and the first one also holds all leases.</summary>
     private const int PeerResponseBytesMax = 256 << 20;
 
@@ -14,14 +17,16 @@ internal sealed class PeerConnection : IDisposable
     private int connectAttempts;
 
     /// <param name="findPass">Gives the other node's pass, which may arrive after the connection was opened.</param>
-    public PeerConnection(Uri address, Stream stream, RemoteIdentity? identity, OpenConnections connections, Func<string?> findPass)
+    public PeerConnection(
+        string name, string address, Stream stream, RemoteIdentity? identity, OpenConnections connections, Func<string?> findPass)
     {
         this.stream = stream;
+        Address = address;
         Identity = identity;
         registration = connections.AddDialled(identity);
-        Channel = GrpcChannel.ForAddress(address, new GrpcChannelOptions
+        Channel = GrpcChannel.ForAddress($"http://{address}", new GrpcChannelOptions
         {
-            HttpHandler = new PassHandler(findPass, new SocketsHttpHandler
+            HttpHandler = new HeadersHandler(name, findPass, new SocketsHttpHandler
             {
                 ConnectCallback = (_, _) => Interlocked.Increment(ref connectAttempts) == 1
                     ? ValueTask.FromResult(stream)
@@ -38,6 +43,9 @@ internal sealed class PeerConnection : IDisposable
             MaxReceiveMessageSize = PeerResponseBytesMax,
         });
     }
+
+    /// <summary>The host:port that was dialled.</summary>
+    public string Address { get; }
 
     public GrpcChannel Channel { get; }
 
@@ -56,10 +64,11 @@ internal sealed class PeerConnection : IDisposable
         registration.Dispose();
     }
 
-    private sealed class PassHandler(Func<string?> findPass, HttpMessageHandler inner) : DelegatingHandler(inner)
+    private sealed class HeadersHandler(string name, Func<string?> findPass, HttpMessageHandler inner) : DelegatingHandler(inner)
     {
         protected override Task<HttpResponseMessage> SendAsync(HttpRequestMessage request, CancellationToken cancellationToken)
         {
+            request.Headers.TryAddWithoutValidation(ReceiverHeader, name);
             request.Headers.TryAddWithoutValidation(PeerPasses.ShownHeader, findPass() ?? "");
             return base.SendAsync(request, cancellationToken);
         }

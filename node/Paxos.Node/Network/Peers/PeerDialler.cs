@@ -1,3 +1,4 @@
+using System.Net;
 using System.Net.Security;
 using System.Net.Sockets;
 using System.Security.Authentication;
@@ -25,25 +26,77 @@ internal sealed class PeerDialler(NodeCertificates certificates, OpenConnections
     public SslStreamCertificateContext? Certificate => certificates.Dialling?.Current.Context;
 
     /// <summary>Connects to a peer port: with TLS if this node has a peer certificate, and then verifies the remote name.</summary>
+    /// <param name="addresses">At least one host:port. All are tried, and a failure is that of the first.</param>
     /// <param name="connectTimeout">The TCP connect timeout. The DNS and TLS timeouts are in <see cref="PeerTimes"/>.</param>
     /// <exception cref="RpcException">Nobody responds in time, or it is a <see cref="PeerRefusedException"/>.</exception>
-    public async Task<PeerConnection> ConnectAsync(
-        string name, string address, TimeSpan connectTimeout, CancellationToken cancellationToken)
+    public Task<PeerConnection> ConnectAsync(
+        string name, IReadOnlyList<string> addresses, TimeSpan connectTimeout, CancellationToken cancellationToken) =>
+        ConnectAsync(name, addresses, connectTimeout, (connection, _) => Task.FromResult(connection), cancellationToken);
+
+    /// <summary>The same, but a connection counts only when <paramref name="startAsync"/> succeeds, which owns it from its call.</summary>
+    public Task<T> ConnectAsync<T>(
+        string name,
+        IReadOnlyList<string> addresses,
+        TimeSpan connectTimeout,
+        Func<PeerConnection, CancellationToken, Task<T>> startAsync,
+        CancellationToken cancellationToken)
+        where T : IDisposable => Hedging.FirstConnectionAsync(
+            addresses,
+            (address, token) => ConnectToHostAsync(name, address, connectTimeout, startAsync, token),
+            SocketDialler.AttemptDelay,
+            (address, _) => address == addresses[0],
+            cancellationToken);
+
+    private async Task<T> ConnectToHostAsync<T>(
+        string name,
+        string address,
+        TimeSpan timeout,
+        Func<PeerConnection, CancellationToken, Task<T>> startAsync,
+        CancellationToken cancellationToken)
+        where T : IDisposable
     {
-        PeerHandshake? handshake = null;
-        var findPass = () => name == self.Name ? self.Passes.Own : self.Passes.Find(name);
         try
         {
             // The scheme stays http because the channel gets a stream that is encrypted already.
             var uri = new Uri($"http://{address}");
+            if (certificates.Options.HasPeerSockets)
+            {
+                return await AttemptAsync(new UnixDomainSocketEndPoint(Path.GetFileName(uri.OriginalString)), cancellationToken);
+            }
 
+            using var lookup = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
+            lookup.CancelAfter(PeerTimes.LookupTimeout);
+            var found = await Resolver.ResolveAsync(uri.IdnHost, lookup.Token);
+            return await SocketDialler.ConnectAsync(found, uri.Port, AttemptAsync, cancellationToken);
+
+            async Task<T> AttemptAsync(EndPoint target, CancellationToken token)
+            {
+                var (stream, identity) = await ShakeHandsAsync(name, address, uri.IdnHost, () => OpenAsync(target, timeout, token), token);
+                var findPass = () => name == self.Name ? self.Passes.Own : self.Passes.Find(name);
+                return await startAsync(new PeerConnection(name, address, stream, identity, connections, findPass), token);
+            }
+        }
+        catch (Exception failure) when (
+            failure is SocketException or IOException or OperationCanceledException or UriFormatException or ArgumentException)
+        {
+            var reason = failure is OperationCanceledException ? "The connection timed out." : failure.Message;
+            throw new RpcException(new Status(StatusCode.Unavailable, $"{name} does not respond on {address}: {reason}"));
+        }
+    }
+
+    private async Task<(Stream Stream, RemoteIdentity? Identity)> ShakeHandsAsync(
+        string name, string address, string host, Func<Task<Stream>> openAsync, CancellationToken cancellationToken)
+    {
+        PeerHandshake? handshake = null;
+        try
+        {
             // Dial only prepares the TLS handshake; it returns null if peer TLS is off.
-            handshake = certificates.Dial(name, uri.IdnHost);
+            handshake = certificates.Dial(name, host);
             if (handshake is not null)
             {
-                if (await TryTlsAsync(await OpenAsync(uri, connectTimeout, cancellationToken), handshake, cancellationToken) is { } secured)
+                if (await TryTlsAsync(await openAsync(), handshake, cancellationToken) is { } secured)
                 {
-                    return new PeerConnection(uri, secured, handshake.Identity!, connections, findPass);
+                    return (secured, handshake.Identity!);
                 }
 
                 if (!certificates.Options.Tls.AllowsPlain(PortKind.Peer))
@@ -54,7 +107,7 @@ internal sealed class PeerDialler(NodeCertificates certificates, OpenConnections
                 }
             }
 
-            return new PeerConnection(uri, await OpenAsync(uri, connectTimeout, cancellationToken), identity: null, connections, findPass);
+            return (await openAsync(), null);
         }
         catch (Exception failure) when (failure is AuthenticationException or CryptographicException || handshake?.Fault is not null)
         {
@@ -64,28 +117,13 @@ internal sealed class PeerDialler(NodeCertificates certificates, OpenConnections
                 IsOtherNode = handshake?.Fault?.Reason == RefusalReason.Name,
             };
         }
-        catch (Exception failure) when (
-            failure is SocketException or IOException or OperationCanceledException or UriFormatException or ArgumentException)
-        {
-            var reason = failure is OperationCanceledException ? "The connection timed out." : failure.Message;
-            throw new RpcException(new Status(StatusCode.Unavailable, $"{name} does not respond on {address}: {reason}"));
-        }
     }
 
-    private async Task<Stream> OpenAsync(Uri uri, TimeSpan timeout, CancellationToken cancellationToken)
+    private async Task<Stream> OpenAsync(EndPoint target, TimeSpan timeout, CancellationToken cancellationToken)
     {
         using var deadline = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
-        if (certificates.Options.HasPeerSockets)
-        {
-            deadline.CancelAfter(timeout);
-            var socket = new UnixDomainSocketEndPoint(Path.GetFileName(uri.OriginalString));
-            return await SocketDialler.ConnectAsync(socket, localAddress: null, deadline.Token);
-        }
-
-        deadline.CancelAfter(PeerTimes.LookupTimeout);
-        var addresses = await Resolver.ResolveAsync(uri.IdnHost, deadline.Token);
         deadline.CancelAfter(timeout);
-        return await SocketDialler.ConnectAsync(addresses, uri.Port, certificates.Options.LocalAddress, deadline.Token);
+        return await SocketDialler.OpenAsync(target, certificates.Options.LocalAddress, deadline.Token);
     }
 
     /// <returns>Null if the other end responds, but not in TLS.</returns>

@@ -26,6 +26,7 @@ internal sealed partial class PeerLink : IAsyncDisposable
 
     private readonly string name;
     private readonly LinkContext context;
+    private readonly LinkOpener opener;
     private readonly PeerMeter meter;
     private readonly ILogger logger;
     private readonly CancellationTokenSource stopping = new();
@@ -41,6 +42,7 @@ internal sealed partial class PeerLink : IAsyncDisposable
     {
         this.name = name;
         this.context = context;
+        opener = new LinkOpener(name, context);
         Queue = new FrameQueue(context.Self, context.Budget, new LinkClock(context.TimeProvider));
         meter = context.Meters.ForPeer(name);
         logger = context.Logger;
@@ -55,8 +57,8 @@ internal sealed partial class PeerLink : IAsyncDisposable
         /// <summary>It was open, and the other process is gone.</summary>
         Lost,
 
-        /// <summary>One of its certificates was replaced or is trusted no longer. Both processes run.</summary>
-        CertificateChanged,
+        /// <summary>A certificate was renewed or is distrusted, or another node was at the address. Both processes run.</summary>
+        Replaced,
     }
 
     /// <summary>The messages that wait to be sent.</summary>
@@ -90,7 +92,7 @@ internal sealed partial class PeerLink : IAsyncDisposable
                 await (replacement is null ? Queue.WaitAsync(cancellationToken) : Task.CompletedTask);
                 var outcome = await ConnectAndRunAsync(cancellationToken);
                 backoff = outcome == StreamEnd.Failed ? backoff : PeerTimes.BackoffMinimum;
-                if (outcome == StreamEnd.CertificateChanged)
+                if (outcome == StreamEnd.Replaced)
                 {
                     continue;
                 }
@@ -125,9 +127,9 @@ internal sealed partial class PeerLink : IAsyncDisposable
 
         try
         {
-            using var dialled = replacement ?? await DialAsync(address, cancellationToken);
+            using var dialled = replacement ?? await opener.DialAsync(cancellationToken);
             replacement = null;
-            return await RunStreamAsync(dialled, address, cancellationToken);
+            return await RunStreamAsync(dialled, cancellationToken);
         }
         catch (PeerRefusedException refusal)
         {
@@ -146,33 +148,24 @@ internal sealed partial class PeerLink : IAsyncDisposable
         return StreamEnd.Failed;
     }
 
-    private async Task<PeerCall> DialAsync(string address, CancellationToken cancellationToken)
-    {
-        var certificate = context.Dialler.Certificate;
-        var connection = await context.Dialler.ConnectAsync(name, address, PeerTimes.ConnectTimeout, cancellationToken);
-        Metadata headers = [new(PeerPasses.GivenHeader, context.Self.Passes.Own)];
-        if (context.Self.Token is { } token)
-        {
-            headers.Add(TokenHeader, token.Hash);
-        }
-
-        return new PeerCall(connection, certificate, headers);
-    }
-
     /// <summary>Keeps the stream open until it breaks or is replaced.</summary>
-    private async Task<StreamEnd> RunStreamAsync(PeerCall dialled, string address, CancellationToken cancellationToken)
+    private async Task<StreamEnd> RunStreamAsync(PeerCall dialled, CancellationToken cancellationToken)
     {
         var isOpen = false;
         var connection = dialled.Connection;
+        var address = connection.Address;
         try
         {
             await dialled.OpenAsync(cancellationToken).WaitAsync(PeerTimes.AcceptTimeout, context.TimeProvider, cancellationToken);
             isOpen = true;
             ForgetRefusal();
             LogOpened(name, address);
-            await WriteAsync(dialled, address, cancellationToken);
+            if (await WriteAsync(dialled, cancellationToken))
+            {
+                return StreamEnd.Replaced;
+            }
         }
-        catch (Exception failure) when (IsBroken(failure))
+        catch (Exception failure) when (PeerCall.IsBroken(failure))
         {
             cancellationToken.ThrowIfCancellationRequested();
             var rejection = await ReadRejectionAsync(dialled, failure);
@@ -187,13 +180,8 @@ internal sealed partial class PeerLink : IAsyncDisposable
             }
 
             return NeedsReplacing(dialled) || (connection.Identity is not null && rejection.StatusCode == ReconnectCode)
-                ? StreamEnd.CertificateChanged
+                ? StreamEnd.Replaced
                 : OnBroken(address, isOpen, rejection.Status);
-        }
-
-        if (NeedsReplacing(dialled))
-        {
-            return StreamEnd.CertificateChanged;
         }
 
         // The other process closes the stream when it stops.
@@ -203,36 +191,45 @@ internal sealed partial class PeerLink : IAsyncDisposable
 
     // Makes the stream available to Flush, and waits until it ends. With TLS it also polls for a certificate change, and then opens the
     // next stream before closing this one: all links change at about the same time, and on a busy machine a pause for their handshakes
-    // could exceed the election timeout.
-    private async Task WriteAsync(PeerCall dialled, string address, CancellationToken cancellationToken)
+    // could exceed the election timeout. A stream to another node than this link's ends at the first poll.
+    // Returns whether another stream takes its place.
+    private async Task<bool> WriteAsync(PeerCall dialled, CancellationToken cancellationToken)
     {
         var stream = openStream = new FrameStream(dialled, Queue);
+        var isToNode = opener.IsToNode(dialled);
         try
         {
+            if (isToNode)
+            {
+                context.Addresses.OnLinked(name, dialled.Connection.Address);
+            }
+
             stream.Open();
             var ended = stream.UntilEndedAsync();
-            while (dialled.Connection.Identity is not null
+            while ((dialled.Connection.Identity is not null || !isToNode)
                 && await Task.WhenAny(ended, Task.Delay(PeerTimes.RenewalInterval, context.TimeProvider, CancellationToken.None)) != ended)
             {
-                if (!dialled.IsDistrusted && dialled.Certificate == context.Dialler.Certificate)
+                if (isToNode && !dialled.IsDistrusted && dialled.Certificate == context.Dialler.Certificate)
                 {
                     continue;
                 }
 
-                replacement = await TryOpenAsync(address, cancellationToken);
-                if (NeedsReplacing(dialled))
+                replacement = isToNode ? await TryOpenAsync(dialled.Connection.Address, cancellationToken) : null;
+                if (!isToNode || NeedsReplacing(dialled))
                 {
                     // Close gracefully: after an abrupt close the receiver would consider this node dead, and might start an election.
                     stream.End();
-                    ended = ended.WaitAsync(PeerTimes.AcceptTimeout, context.TimeProvider, cancellationToken);
-                    break;
+                    await ended.WaitAsync(PeerTimes.AcceptTimeout, context.TimeProvider, cancellationToken);
+                    return true;
                 }
             }
 
             await ended;
+            return NeedsReplacing(dialled);
         }
         finally
         {
+            context.Addresses.OnUnlinked(name);
             openStream = null;
             stream.Close();
         }
@@ -245,11 +242,11 @@ internal sealed partial class PeerLink : IAsyncDisposable
         PeerCall? next = null;
         try
         {
-            next = await DialAsync(address, cancellationToken);
+            next = await opener.DialAsync(cancellationToken);
             await next.OpenAsync(cancellationToken).WaitAsync(PeerTimes.AcceptTimeout, context.TimeProvider, cancellationToken);
             return next;
         }
-        catch (Exception failure) when (IsBroken(failure))
+        catch (Exception failure) when (PeerCall.IsBroken(failure))
         {
             next?.Dispose();
             LogUnreachable(name, address, failure.Message);
@@ -294,13 +291,6 @@ internal sealed partial class PeerLink : IAsyncDisposable
     }
 
     /// <summary>
-    /// Whether a call failed because of its connection or its other end. A write may also fail with an error of its HTTP/2 stream, or
-    /// because the call has ended meanwhile.
-    /// </summary>
-    private static bool IsBroken(Exception failure) => failure is RpcException or TimeoutException or IOException
-        or HttpRequestException or InvalidOperationException or OperationCanceledException;
-
-    /// <summary>
     /// The status of the call itself is more precise than the exception of a write that failed because the call had ended.
     /// </summary>
     private async Task<RpcException> ReadRejectionAsync(PeerCall call, Exception failure)
@@ -315,7 +305,7 @@ internal sealed partial class PeerLink : IAsyncDisposable
             await call.Ended.WaitAsync(PeerTimes.StatusTimeout, context.TimeProvider);
             return new RpcException(Status.DefaultSuccess);
         }
-        catch (Exception ended) when (IsBroken(ended))
+        catch (Exception ended) when (PeerCall.IsBroken(ended))
         {
             return ended as RpcException ?? new RpcException(new Status(StatusCode.Unknown, failure.Message));
         }

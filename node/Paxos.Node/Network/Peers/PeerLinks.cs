@@ -30,6 +30,8 @@ internal sealed record LinkContext(
 {
     /// <summary>Bounds the sum of their queues.</summary>
     public LinkBudget Budget { get; init; } = new();
+
+    public ClusterIdFilter Cluster { get; init; } = new();
 }
 
 /// <summary>The links to all other processes, each opened with the first message to its process.</summary>

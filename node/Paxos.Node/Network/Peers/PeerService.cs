@@ -59,8 +59,8 @@ internal sealed partial class PeerService(
             context.CancellationToken, lifetime.ApplicationStopping, distrusted);
         try
         {
-            // The sender considers the stream open when it receives these. Without this one, 0.7.0 would wait for the stream's end.
-            await context.WriteResponseHeadersAsync(new Metadata { { "paxos-features", "1" } });
+            // The sender considers the stream open when it receives these.
+            await context.WriteResponseHeadersAsync(StreamReceiver.Write(self.Name, clusterIdFilter.ClusterId));
             var hasOtherToken = CheckToken(context);
             while (await frames.MoveNext(cancellation.Token))
             {
@@ -92,6 +92,12 @@ internal sealed partial class PeerService(
             ForgetSender(lastFrame);
             OnRejected(context.Peer, lastFrame?.Sender, rejection);
             throw new RpcException(new Status(rejection.Status, rejection.Message), TrailersOf(rejection));
+        }
+        catch (RpcException)
+        {
+            // The bytes are no frame.
+            ForgetSender(lastFrame);
+            throw;
         }
         catch (Exception failure) when (failure is IOException or OperationCanceledException)
         {
@@ -143,7 +149,14 @@ internal sealed partial class PeerService(
         CheckName(frame);
         self.Closed?.Observe(frame);
         backlogs.OnFrame(frame.Sender, frame.BacklogMilliseconds);
-        addresses.Update(frame.Sender, frame.SenderAddress, AddressSource.Frame);
+
+        // A namesake in another cluster must not take the place of a member.
+        if (!clusterIdFilter.IsForeign(frame.ClusterId) || addresses.Find(frame.Sender) is null)
+        {
+            addresses.Update(frame.Sender, frame.SenderAddress, AddressSource.Frame);
+            addresses.OnClaimed(frame.Sender, frame.AssignedAddress);
+        }
+
         if (frame.Parcels.Count > 0)
         {
             Post(frame, batches, hasOtherToken);

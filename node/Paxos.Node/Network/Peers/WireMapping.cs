@@ -74,6 +74,12 @@ internal static class WireMapping
                 + $"The invalid address has {frame.SenderAddress.Length} characters.");
         }
 
+        if (frame.AssignedAddress.Length > 0 && !NamedEndpoint.IsAddress(frame.AssignedAddress))
+        {
+            throw Malformed("A frame's assigned address must be host:port. "
+                + $"The invalid address has {frame.AssignedAddress.Length} characters.");
+        }
+
         if (frame.Parcels.Count > ParcelsMax)
         {
             throw Malformed($"A frame must hold at most {ParcelsMax} messages. It holds {frame.Parcels.Count}.");

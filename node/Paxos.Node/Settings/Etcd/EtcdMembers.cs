@@ -43,7 +43,8 @@ internal sealed class EtcdMembers
         // This member's address, by precedence: advertised, listed in --initial-cluster, saved in the data folder, listened on. The saved
         // address covers a member that listens on all addresses and whose --initial flags were removed after its first start.
         var listening = listenUrls.Select(url => ToNode(name, url)).ToList();
-        Self = advertised.Concat(listed).Concat(saved.Where(node => saved.Count > 1 && listening.Any(own => own.Port == node.Port)))
+        var hasOthers = saved.Any(node => node.Name != name);
+        Self = advertised.Concat(listed).Concat(saved.Where(node => hasOthers && listening.Any(own => own.Port == node.Port)))
             .Concat(listening)
             .FirstOrDefault(node => node.Name == name && node.Port > 0) ?? new NamedEndpoint(name, Loopback, 0);
         if (saved.Count == 0 && flags.Errors.Messages.Count == 0)
@@ -55,7 +56,8 @@ internal sealed class EtcdMembers
         var known = saved.Count > 0 ? saved : listed.Append(Self).Where(node => !IsJoining || node.Name != name);
         var names = known.Select(node => node.Name).Distinct();
 
-        // An address in the flag wins over a saved one: that is how a whole cluster is moved to new addresses.
+        // Saved addresses are dialled first, and these next: the flag may be stale, or was edited to follow a member.
+        Saved = MembersFile.UnlessOutdated(saved, listed, Self.Name, Self.Address);
         All = [.. names.Select(nodeName => listed.Prepend(Self).Concat(saved).First(node => node.Name == nodeName))];
 
         // 'member add' prints no token, so a joining member's default token may differ from its cluster's and is not used.
@@ -74,6 +76,9 @@ internal sealed class EtcdMembers
 
     /// <summary>The members to form or find the cluster with.</summary>
     public IReadOnlyList<NamedEndpoint> All { get; }
+
+    /// <inheritdoc cref="NodeOptions.SavedMembers"/>
+    public IReadOnlyList<NamedEndpoint> Saved { get; }
 
     /// <summary>Maps node names to the member names in etcd's flags.</summary>
     public Dictionary<string, string> Names { get; } = new(StringComparer.Ordinal);

@@ -73,6 +73,7 @@ internal sealed class EtcdOptionsReader
             RootPasswordVariable = flags.Bitnami.Password is { } password ? new(BitnamiVariables.RootPassword, password) : null,
             Token = members.Token,
             MemberNames = members.Names,
+            SavedMembers = members.Saved,
             Listeners = [.. ports, .. ownPorts],
             Tls = tls,
             Sites = ReadSites(options.Sites),

@@ -248,6 +248,6 @@ public sealed class NodeIdentityTests(TlsNodes nodes) : IClassFixture<TlsNodes>
         var dialler = TestDialler.Create(
             "--cluster-name", Orders, "--peer-cert-file", own.CertificateFile, "--peer-key-file", own.KeyFile,
             "--peer-trusted-ca-file", own.Authority.TrustFile, "--allow-plain", "peer");
-        return dialler.ConnectAsync("acceptor1", address, ProcessCluster.Timeout, CancellationToken.None);
+        return dialler.ConnectAsync("acceptor1", [address], ProcessCluster.Timeout, CancellationToken.None);
     }
 }

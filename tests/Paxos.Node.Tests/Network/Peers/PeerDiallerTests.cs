@@ -20,7 +20,7 @@ public sealed class PeerDiallerTests
         }));
 
         using var connection = await dialler.ConnectAsync(
-            "far", $"far:{((IPEndPoint)peer.LocalEndpoint).Port}", PeerTimes.ConnectTimeout, CancellationToken.None);
+            "far", [$"far:{((IPEndPoint)peer.LocalEndpoint).Port}"], PeerTimes.ConnectTimeout, CancellationToken.None);
 
         using var accepted = await peer.AcceptSocketAsync().WaitAsync(TimeLimits.Response);
     }

@@ -1,3 +1,4 @@
+using System.Net;
 using Grpc.Net.Client;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Hosting;
@@ -16,7 +17,7 @@ using Paxos.Protocol;
 
 namespace Paxos.Node.Tests.Network.Peers;
 
-/// <summary>The peer port of a process named <c>a1</c>, served by Kestrel. The test reads the inbox.</summary>
+/// <summary>The peer port of a process named <c>a1</c> by default, served by Kestrel. The test reads the inbox.</summary>
 internal sealed class PeerPort : IAsyncDisposable
 {
     private readonly WebApplication app;
@@ -44,12 +45,12 @@ internal sealed class PeerPort : IAsyncDisposable
 
     public PeerEvents Events => app.Services.GetRequiredService<PeerEvents>();
 
-    public static async Task<PeerPort> StartAsync(int envelopesMax = 1_000)
+    public static async Task<PeerPort> StartAsync(int envelopesMax = 1_000, string name = "a1", IPEndPoint? endpoint = null)
     {
         var builder = WebApplication.CreateEmptyBuilder(new WebApplicationOptions());
         var inbox = new Inbox(envelopesMax, Inbox.BytesMax);
         builder.WebHost.UseKestrelCore().ConfigureKestrel(kestrel => kestrel.Listen(
-            System.Net.IPAddress.Loopback, 0, listen => listen.Protocols = HttpProtocols.Http2));
+            endpoint ?? new(IPAddress.Loopback, 0), listen => listen.Protocols = HttpProtocols.Http2));
         builder.Services.AddRouting();
         builder.Services.AddLogging();
         builder.Services.AddGrpc(grpc => grpc.MaxReceiveMessageSize = WireMapping.FrameBytesMax);
@@ -60,8 +61,8 @@ internal sealed class PeerPort : IAsyncDisposable
         builder.Services.AddSingleton<NodeMeters>();
         builder.Services.AddSingleton<EventCounters>();
         builder.Services.AddSingleton(new AddressBook([]));
-        builder.Services.AddSingleton(new NodeIdentity("a1", "127.0.0.1:1"));
-        builder.Services.AddSingleton<IReadOnlyList<NodeId>>([new NodeId("a1", Role.Acceptor)]);
+        builder.Services.AddSingleton(new NodeIdentity(name, "127.0.0.1:1"));
+        builder.Services.AddSingleton<IReadOnlyList<NodeId>>([new NodeId(name, Role.Acceptor)]);
         builder.Services.AddSingleton<PeerEvents>();
         builder.Services.AddSingleton<ClusterIdFilter>().AddSingleton<FormerCluster>();
         builder.Services.AddSingleton<SenderRegistry>();
@@ -79,19 +80,22 @@ internal sealed class PeerPort : IAsyncDisposable
     {
         var addresses = new AddressBook([]);
         addresses.Update("a1", Address, AddressSource.Frame);
-        return new PeerLinks(new LinkContext(
-            new NodeIdentity(name, "127.0.0.1:2"),
-            addresses,
-            TestDialler.Create(),
-            new PeerRefusals(TimeProvider.System),
-            onLost ?? (_ => { }),
-            onDuplicateName ?? (_ => { }),
-            bug => throw new InvalidOperationException("Unexpected exception in a link.", bug),
-            TimeProvider.System,
-            new NodeMeters(),
-            new LogThrottle(TimeProvider.System),
-            NullLogger<PeerLink>.Instance));
+        return new PeerLinks(
+            ContextOf(name, addresses) with { OnLost = onLost ?? (_ => { }), OnDuplicateName = onDuplicateName ?? (_ => { }) });
     }
+
+    public static LinkContext ContextOf(string name, AddressBook addresses) => new(
+        new NodeIdentity(name, "127.0.0.1:2"),
+        addresses,
+        TestDialler.Create(),
+        new PeerRefusals(TimeProvider.System),
+        _ => { },
+        _ => { },
+        bug => throw new InvalidOperationException("Unexpected exception in a link.", bug),
+        TimeProvider.System,
+        new NodeMeters(),
+        new LogThrottle(TimeProvider.System),
+        NullLogger<PeerLink>.Instance);
 
     /// <summary>Waits for messages; fails after a few seconds without any.</summary>
     public IReadOnlyList<Envelope> Take()

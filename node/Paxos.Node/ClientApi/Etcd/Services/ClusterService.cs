@@ -15,7 +15,8 @@ namespace Paxos.Node.ClientApi.Etcd.Services;
 /// acceptor with an empty disk responds at its address, so one that never starts counts in no quorum. In an <c>AcceptorsState</c>,
 /// <c>Names</c> lists the voting acceptors.
 /// </summary>
-internal sealed class ClusterService(EtcdStore store, MemberChanges changes, MemberAttributes attributes, NodeOptions options)
+internal sealed class ClusterService(
+    EtcdStore store, MemberChanges changes, MemberAttributes attributes, MemberAddresses addresses, NodeOptions options)
     : Cluster.ClusterBase
 {
     private ResponseHeader Header => store.HeaderAt(revision: 0);
@@ -80,17 +81,11 @@ internal sealed class ClusterService(EtcdStore store, MemberChanges changes, Mem
 
     public override async Task<MemberUpdateResponse> MemberUpdate(MemberUpdateRequest request, ServerCallContext context)
     {
-        await FindAsync(request.ID, context);
+        var name = (await FindAsync(request.ID, context)).Name;
         await CheckUrlsAsync(request.ID, request.PeerURLs, context);
-
-        // Only an expected member's URLs are stored. A voting member's address is discovered by gossip, so it needs no update.
         await RunAsync(
-            state => FindExpected(state, request.ID) is { } expected
-                && !state.Names.Contains(expected.Name) && !expected.PeerUrls.Equals(request.PeerURLs)
-                ? SetExpectedAsync(
-                    state, new() { Id = request.ID, PeerUrls = { request.PeerURLs }, AwaitsPromotion = expected.AwaitsPromotion }, context)
-                : null,
-            context);
+            state => FindUpdate(state, request, name) is { } entry ? SetExpectedAsync(state, entry, context) : null, context);
+        await (name.Length > 0 ? addresses.OnUpdatedAsync(name, request.PeerURLs[0]) : Task.CompletedTask);
         return new MemberUpdateResponse { Header = Header, Members = { await ListAsync() } };
     }
 
@@ -116,11 +111,46 @@ internal sealed class ClusterService(EtcdStore store, MemberChanges changes, Mem
         state.Expected.Members.FirstOrDefault(member => member.Id == id);
 
     private static bool ShareAddress(IEnumerable<string> urls, IEnumerable<string> others) =>
-        urls.Select(AddressOf).Intersect(others.Select(AddressOf), StringComparer.OrdinalIgnoreCase).Any();
+        urls.Select(MemberAddresses.AddressOf).Intersect(others.Select(MemberAddresses.AddressOf), StringComparer.OrdinalIgnoreCase).Any();
 
-    private static string AddressOf(string url) => url.Split("://")[^1].TrimEnd('/');
+    // The entry that the log should have; null if it has it. A first member has none until its first update, and keeps its id in it.
+    private static ExpectedMemberEntry? FindUpdate(AcceptorsState state, MemberUpdateRequest request, string name)
+    {
+        var expected = FindExpected(state, request.ID);
+        var isVoter = state.Names.Contains(expected?.Name ?? name);
+        if (expected is null && !isVoter)
+        {
+            throw new RpcException(new Status(
+                StatusCode.FailedPrecondition,
+                $"etcdserver: only members that vote are moved by this call, and {name} does not: restart it with its new address"));
+        }
 
-    private Task<IReadOnlyList<Member>> ListAsync() => attributes.DescribeAsync(store.Cluster.Members);
+        // A member without a vote is recognized anew at its new address, so it loses its name until then.
+        return expected?.PeerUrls.Equals(request.PeerURLs) == true ? null : new ExpectedMemberEntry
+        {
+            Id = request.ID,
+            PeerUrls = { request.PeerURLs },
+            AwaitsPromotion = expected?.AwaitsPromotion == true,
+            Name = isVoter ? expected?.Name ?? name : "",
+        };
+    }
+
+    private async Task<IReadOnlyList<Member>> ListAsync()
+    {
+        var members = store.Cluster.Members;
+        addresses.Follow();
+        var described = await attributes.DescribeAsync(members);
+        foreach (var (member, description) in members.Zip(described))
+        {
+            if (addresses.FindUrls(member.Name) is [_, ..] urls)
+            {
+                description.PeerURLs.Clear();
+                description.PeerURLs.AddRange(urls);
+            }
+        }
+
+        return described;
+    }
 
     // The addresses are compared again, because another call may have added one since this node's list was read.
     private Task SetExpectedAsync(AcceptorsState state, ExpectedMemberEntry entry, ServerCallContext context)

@@ -44,6 +44,7 @@ internal static class EtcdApi
         services.AddSingleton<WatchService>();
         services.AddSingleton<LeaseService>();
         services.AddSingleton<MemberChanges>();
+        services.AddSingleton<MemberAddresses>();
         services.AddSingleton<MemberAttributes>();
         services.AddSingleton<ClusterService>();
         services.AddSingleton<MaintenanceService>();
