@@ -101,6 +101,19 @@ public sealed class EtcdPeerPortTests : IAsyncLifetime, IDisposable
         Assert.Equal(StatusCode.PermissionDenied, refusal.StatusCode);
     }
 
+    [Fact]
+    public async Task A_call_that_is_meant_for_another_member_finds_that_one_unavailable()
+    {
+        using var channel = GrpcChannel.ForAddress(members[0].PeerUrl);
+        Metadata headers = [new(PeerConnection.ReceiverHeader, "m2")];
+
+        var refusal = await Assert.ThrowsAsync<RpcException>(
+            () => new Admin.AdminClient(channel).GetStatusAsync(new(), headers).ResponseAsync);
+
+        Assert.Equal(StatusCode.Unavailable, refusal.StatusCode);
+        Assert.Contains("m2", refusal.Status.Detail, StringComparison.Ordinal);
+    }
+
     private static Task<CommandLine.Outcome> RunAsync(string endpoint, params string[] arguments) =>
         CommandLine.RunAsync([$"--endpoints={endpoint}", .. arguments]);
 

@@ -17,8 +17,9 @@ internal sealed class MemberFolder(string parent) : MemberLayout(parent)
     private const string Guard = "snap";
     private const string GuardText = "This folder has the data of paxos-node. This file keeps etcd and version 0.8 from starting here.\n";
 
-    // Up to version 0.8 these lay beside the roles' folders.
-    private static readonly string[] OlderFiles = ["members.txt", "member-urls.json", "unconfirmed", "member.loaded-*"];
+    // These lie beside the roles' folders up to version 0.8, and without etcd's flags. A crash may leave a half-written copy.
+    private static readonly string[] OlderFiles =
+        ["members.txt*", "member-updates.txt*", "member-urls.json*", "unconfirmed", "member.loaded-*"];
 
     /// <param name="path">A path that ends in <see cref="MemberLayout.Name"/>.</param>
     public static MemberFolder At(string path) => new(Path.GetDirectoryName(path)!);
