@@ -24,8 +24,11 @@ public interface ILaneRequest
     /// <summary>How long it was queued; null while it is.</summary>
     public TimeSpan? Queued { get; set; }
 
-    /// <summary>Null unless it is such a write.</summary>
-    internal RangeWrite? RangeWrite => null;
+    /// <summary>The work of a write that was found heavy; 0 for any other request.</summary>
+    public long Visits => 0;
+
+    /// <summary>Whether it has had its turn among the heavy writes, and was then found heavier.</summary>
+    public bool HasHadTurn => false;
 }
 
 /// <summary>
@@ -41,22 +44,22 @@ public sealed class Lane(FastestAnswer fastest)
 
     internal InFlightWindow Window { get; } = new(fastest);
 
-    /// <summary>Null unless this is the lane of range writes.</summary>
-    internal RangeWriteCosts? Costs { get; init; }
+    /// <summary>Null unless this is the lane of heavy writes.</summary>
+    internal WorkPacer? Pacer { get; init; }
 
     /// <summary>Whether it sends nothing, so that learners can catch up. See <see cref="RequestLanes.PauseAfter"/>.</summary>
     internal bool IsPaused { get; set; }
 
     // The few requests that a window always admits would be too many if they were costly.
-    internal bool HasCapacity => Costs is null ? Window.HasCapacity : Window.IsBelowLimit && !IsPaused;
+    internal bool HasCapacity => Pacer is null ? Window.HasCapacity : Window.IsBelowLimit && !IsPaused;
 
-    internal static long SizeOf(ILaneRequest request, long? visits) => request.Bytes + (RangeWriteCosts.BytesPerVisit * (visits ?? 0));
+    internal static long SizeOf(ILaneRequest request, long visits) => request.Bytes + (WorkLimits.BytesPerVisit * visits);
 
-    internal void Send(ILaneRequest request)
-    {
-        Costs?.OnSent(request.RangeWrite!);
-        Window.Add(SizeOf(request, request.RangeWrite?.ExpectedVisits));
-    }
+    // A costly write fills a window of any size, so it does not matter how much heavier it has become in the queue.
+    internal static long WindowSizeOf(ILaneRequest request) =>
+        request.Visits >= WorkLimits.CostlyVisits ? InFlightWindow.BytesMax : SizeOf(request, request.Visits);
+
+    internal void Send(ILaneRequest request) => Window.Add(WindowSizeOf(request));
 }
 
 /// <summary>The admission decision for a new request.</summary>
@@ -76,7 +79,7 @@ public enum Arrival
 /// Queues API requests fairly before they reach the client role, the part of the node that sends them to the cluster in order. <c>Add</c>
 /// lets a request pass or queues it; after each <c>Finish</c>, <c>TakeDue</c> yields those that may follow. Each kind of request and each
 /// priority class has its own queue ("lane"), because reads continue while writes wait for a disk, and serializable reads continue without
-/// a quorum. Writes with ranges (<see cref="RangeWrite"/>) share one more lane, which also counts their work (rule S7 in protocol.md).
+/// a quorum. Heavy writes (see <see cref="WorkLimits"/>) share one more lane, which also counts their work (rule S7 in protocol.md).
 /// </summary>
 public sealed class RequestLanes
 {
@@ -86,7 +89,10 @@ public sealed class RequestLanes
     private const int LightBytesMax = 4 << 10;
     private const int ClassCount = (int)RequestClass.Liveness + 1;
 
-    // One lane per class for each of the kinds 1 to 3: write, linearizable read and serializable read. The last is for ranges.
+    // A write that has grown goes first. Behind the others, whose weights are as stale, it would wait until all were weighed again.
+    private static readonly FlowId Reweighed = new(string.Empty, ulong.MaxValue);
+
+    // One lane per class for each of the kinds 1 to 3: write, linearizable read and serializable read. The last is for heavy writes.
     private readonly Lane[] lanes = CreateLanes();
 
     /// <summary>Every request that waits.</summary>
@@ -98,18 +104,17 @@ public sealed class RequestLanes
     /// <summary>
     /// Records that a sent request has finished, successfully if <paramref name="isDone"/>. Call <see cref="TakeDue"/> next.
     /// </summary>
-    public static void Finish(ILaneRequest request, bool isDone, TimeSpan now)
+    /// <param name="visits">The work of a heavy write when it was submitted, which may be less than it was queued with.</param>
+    public static void Finish(ILaneRequest request, bool isDone, TimeSpan now, long visits = 0)
     {
         var lane = request.Lane!;
-        lane.Window.Remove(Lane.SizeOf(request, request.RangeWrite?.ExpectedVisits));
+        lane.Window.Remove(Lane.WindowSizeOf(request));
         if (isDone)
         {
             lane.AnsweredAt = now;
-            lane.Costs?.OnDone(request.RangeWrite!);
 
             // Costly writes earn no larger window, because the latency of their own work would pass for distance.
-            var visits = request.RangeWrite?.Visits ?? 0;
-            var isHeldBack = lane.Waiting.Count > 0 && visits < RangeWriteCosts.CostlyVisits;
+            var isHeldBack = lane.Waiting.Count > 0 && visits < WorkLimits.CostlyVisits;
             lane.Window.OnAnswer(Lane.SizeOf(request, visits), request.Since, now, isHeldBack);
         }
     }
@@ -135,7 +140,7 @@ public sealed class RequestLanes
     public Arrival Add(ILaneRequest added, RequestKind kind, RequestClass given, bool isAlone, bool isNodeFull)
     {
         var effectiveClass = given == RequestClass.Bulk && isAlone && added.Bytes <= LightBytesMax ? RequestClass.Light : given;
-        var lane = added.RangeWrite is null ? lanes[(((int)kind - 1) * ClassCount) + (int)effectiveClass] : lanes[^1];
+        var lane = added.Visits == 0 ? lanes[(((int)kind - 1) * ClassCount) + (int)effectiveClass] : lanes[^1];
         if (isNodeFull && (effectiveClass == RequestClass.Bulk || lane.Waiting.Count >= ReservedPlaces))
         {
             return Arrival.Refused;
@@ -149,31 +154,32 @@ public sealed class RequestLanes
         }
 
         added.Queued = null;
-        added.Place = lane.Waiting.Enqueue(added.Flow, added, Lane.SizeOf(added, lane.Costs?.Estimate(added.RangeWrite!)));
+        added.Place = added.HasHadTurn
+            ? lane.Waiting.Enqueue(Reweighed, added, bytes: 1)
+            : lane.Waiting.Enqueue(added.Flow, added, Lane.SizeOf(added, added.Visits));
         return Arrival.Waits;
     }
 
-    /// <summary>
-    /// Pauses the lane of a costly write that has just finished, if more wait. Client nodes go at the pace of their own learners, so
-    /// without idle time a slightly slower learner would fall ever further behind.
-    /// </summary>
+    /// <summary>Pauses the lane of a heavy write that has just finished, if its <see cref="WorkPacer"/> asks for that.</summary>
     /// <param name="costlyNodes">How many client nodes are known to have costly callers.</param>
     /// <returns>The time after which the caller must end the pause; null if none has begun.</returns>
-    internal static TimeSpan? PauseAfter(ILaneRequest request, int costlyNodes, TimeSpan now)
+    internal static TimeSpan? PauseAfter(ILaneRequest request, long visits, int costlyNodes, TimeSpan now)
     {
-        if (request is not { RangeWrite.Visits: >= RangeWriteCosts.CostlyVisits, Lane: { IsPaused: false, Waiting.Count: > 0 } lane })
+        var lane = request.Lane!;
+        var pause = lane.Pacer?.OnDone(visits, request.Since, now, othersWait: lane.Waiting.Count > 0, costlyNodes);
+        if (pause is null || lane.IsPaused)
         {
             return null;
         }
 
         lane.IsPaused = true;
-        return RangeWriteCosts.FindPause(now - request.Since, costlyNodes);
+        return pause;
     }
 
     private static Lane[] CreateLanes()
     {
         FastestAnswer[] kinds = [new(), new(), new()];
         var byClass = kinds.SelectMany(fastest => Enumerable.Repeat(fastest, ClassCount), (_, fastest) => new Lane(fastest));
-        return [.. byClass, new(kinds[0]) { Costs = new() }];
+        return [.. byClass, new(kinds[0]) { Pacer = new() }];
     }
 }

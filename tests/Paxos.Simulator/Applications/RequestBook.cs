@@ -1,5 +1,6 @@
 using Paxos.Protocol;
 using Paxos.Protocol.Encoding;
+using Paxos.Protocol.FlowControl;
 using Paxos.Protocol.Messages;
 using Paxos.Protocol.Store;
 using Paxos.Protocol.Store.Codecs;
@@ -37,6 +38,9 @@ internal sealed class RequestBook
 
     /// <summary>Whether renewals, revocations, compactions and deletions have a session of their own.</summary>
     public bool HasUrgentWrites { get; init; }
+
+    /// <summary>Whether writes are weighed, so that they meet lost questions and changing learners.</summary>
+    public bool WeighsWrites { get; init; }
 
     /// <summary>Everything asked so far.</summary>
     public IReadOnlyList<HistoryEntry> Entries => entries;
@@ -76,21 +80,27 @@ internal sealed class RequestBook
             InvokedAt = ++lastPlace,
         };
         entries.Add(entry);
-        var call = ReadsViews && operation is RangeOperation range
-            ? new ViewCall(range, SliceTimes * (int)world.Random.Next(16, 400))
-            : null;
+        var call = ReadsViews && operation is RangeOperation ? CreateViewCall(operation) : null;
         var waiting = new Waiting(entry, whenOver, deadlineMilliseconds, call);
         Send(client, waiting, call is null ? entry.Bytes : OperationCodec.Encode(Caller.Wrap(caller, call.First)), kind);
     }
 
-    private void Send(SimulatedProcess client, Waiting waiting, ReadOnlyMemory<byte> operation, RequestKind kind)
+    private void Send(SimulatedProcess client, Waiting waiting, ReadOnlyMemory<byte> operation, RequestKind kind, long visits = 0)
     {
         var request = lastRequests[client.Name] = lastRequests.GetValueOrDefault(client.Name) + 1;
         pending.Add((client.Name, request), waiting);
         var isUrgent = HasUrgentWrites
             && waiting.Entry.Operation is RenewLeaseOperation or RevokeLeaseOperation or CompactOperation or DeleteRangeOperation;
-        client.Tell(Role.Client, new ClientRequest(request, operation, kind, waiting.DeadlineMilliseconds) { IsUrgent = isUrgent });
+        var isWeighed = WeighsWrites && kind == RequestKind.Write && WorkLimits.MayBeHeavy(waiting.Entry.Operation);
+        client.Tell(Role.Client, new ClientRequest(request, operation, kind, waiting.DeadlineMilliseconds)
+        {
+            IsUrgent = isUrgent,
+            Weighable = isWeighed ? waiting.Entry.Operation : null,
+            Visits = visits,
+        });
     }
+
+    private ViewCall CreateViewCall(Operation operation) => new(operation, SliceTimes * (int)world.Random.Next(16, 400));
 
     private void OnReply(string client, ClientResponse reply)
     {
@@ -99,14 +109,26 @@ internal sealed class RequestBook
             throw new ViolationException("replies", $"{client} answers request {reply.RequestId}, which waits for nothing");
         }
 
+        if (reply.Kind == ClientResponseKind.Heavy)
+        {
+            Send(world.Find(client)!, waiting, waiting.Entry.Bytes, RequestKind.Write, reply.Visits);
+            return;
+        }
+
         var kind = reply.Kind;
         var result = reply.Kind == ClientResponseKind.Done ? OperationResultCodec.Decode(reply.Result) : null;
+        if (result is OutlineResult)
+        {
+            world.Counters.Outlines++;
+            waiting = waiting with { Call = CreateViewCall(waiting.Entry.Operation) };
+        }
+
         if (result is not null && waiting.Call is { } call)
         {
             if (call.Continue(result) is { } step)
             {
                 world.Counters.Slices += step is ReadSliceOperation ? 1 : 0;
-                world.Counters.ViewsReopened += step is OpenViewOperation ? 1 : 0;
+                world.Counters.ViewsReopened += step is OpenViewOperation && result is FailedResult ? 1 : 0;
                 var stepKind = step is ViewStep ? RequestKind.SerializableRead : RequestKind.LinearizableRead;
                 Send(world.Find(client)!, waiting, OperationCodec.Encode(Caller.Wrap(waiting.Entry.Caller, step)), stepKind);
                 return;
@@ -116,6 +138,8 @@ internal sealed class RequestBook
             result = call.Result;
         }
 
+        // Whatever has become of the reading, a write that had an outline is done.
+        kind = waiting is { Call: not null, Entry.Kind: RequestKind.Write } && result is null ? ClientResponseKind.ResultUnknown : kind;
         waiting.Entry.Complete(++lastPlace, kind, result);
         Count(waiting.Entry);
         waiting.WhenOver(waiting.Entry);

@@ -92,6 +92,11 @@ internal sealed record ClusterPlan(Feature Features, Topology Topology, FaultRat
                 new ProtocolOptions { TrimCopies = 1, SnapshotSlots = random.Chance(0.5) ? (int)random.Next(20, 60) : 16_384 },
             _ => DrawSizes(random, topology),
         };
+        if (scenario.Has(Feature.Views))
+        {
+            options = options with { WholeResultBytesMax = (int)new Prng(scenario.Seed).Next(0, 100) };
+        }
+
         if (scenario.Has(Feature.ValueFiles))
         {
             options = options with { Values = ValueFaults.DrawLimits(random), SweepMilliseconds = 200 };
@@ -164,6 +169,7 @@ internal sealed record ClusterPlan(Feature Features, Topology Topology, FaultRat
             LearnWindowBytesMax = random.Chance(0.3) ? random.Next(2_000, 20_000) : options.LearnWindowBytesMax,
             Views = new(ViewBytes: random.Next(0, 20_000), StoreBytes: 0),
             InquiryBytesMin = random.Chance(0.3) ? 0 : options.InquiryBytesMin,
+            ReplayVisitsMax = random.Chance(0.3) ? 0 : options.ReplayVisitsMax,
         };
     }
 }

@@ -38,32 +38,69 @@ internal sealed class LeaseOperations(KeyValueStore store, KeySpace keys, LeaseT
 
     public Resumable<OperationResult> Revoke(long id) => leases.Find(id) is { } lease ? End(lease) : StoreFailures.LeaseNotFound(id);
 
-    public async Resumable<OperationResult> ReadTimeToLive(TimeToLiveOperation query)
+    /// <returns>An <see cref="OutlineResult"/> if the result would be longer than <paramref name="usefulBytesMax"/>.</returns>
+    public async Resumable<OperationResult> ReadTimeToLive(TimeToLiveOperation query, long usefulBytesMax)
     {
         if (leases.Find(query.Lease) is not { } lease)
         {
             return new TimeToLiveResult(store.Revision, query.Lease, -1, 0, []);
         }
 
-        var secondsLeft = store.Replica.Rules.AcceptsWrites
-            ? Math.Max(lease.EndsAt - store.ClusterTime, 0) / 1_000
-            : lease.TimeToLiveSeconds;
-        var attachedKeys = new List<ReadOnlyMemory<byte>>();
-        var bytesLeft = query.HasKeys ? StoreLimits.WriteResponseBytesMax : 0;
+        var secondsLeft = FindSecondsLeft(lease, store.ClusterTime);
+        var result = new TimeToLiveResult(store.Revision, lease.Id, secondsLeft, lease.TimeToLiveSeconds, []);
+        var size = new ResultBudget().Begin(query.HasKeys ? StoreLimits.WriteResponseBytesMax : 0);
+        var count = 0;
         foreach (var key in leases.KeysOf(lease.Id))
         {
             await keys.Budget.PauseIfSpent(1);
-            bytesLeft -= key.Length + StoreLimits.KeyOverheadBytes;
-            if (bytesLeft < 0)
+            if (!size.TryTake(key.Length, valueBytes: 0))
             {
                 break;
             }
 
+            // Each key is encoded with its length.
+            usefulBytesMax -= key.Length + 1;
+            if (usefulBytesMax < 0)
+            {
+                return new OutlineResult(result);
+            }
+
+            count++;
+        }
+
+        var attachedKeys = new List<ReadOnlyMemory<byte>>(count);
+        foreach (var key in leases.KeysOf(lease.Id))
+        {
+            if (attachedKeys.Count == count)
+            {
+                break;
+            }
+
+            await keys.Budget.PauseIfSpent(1);
             attachedKeys.Add(key.ToArray());
         }
 
-        return new TimeToLiveResult(store.Revision, lease.Id, secondsLeft, lease.TimeToLiveSeconds, attachedKeys);
+        return result with { Keys = attachedKeys };
     }
+
+    /// <summary>Reads a time to live outside the log, in one step.</summary>
+    /// <param name="leaderTime">The leader's clock, which may be ahead of the store's time.</param>
+    /// <returns>The result. If it is not whole, it has only the first and the last key.</returns>
+    public (TimeToLiveResult Result, bool IsWhole) ReadAt(TimeToLiveOperation query, long leaderTime)
+    {
+        var lease = leases.Find(query.Lease);
+        var secondsLeft = lease is { } found ? FindSecondsLeft(found, Math.Max(leaderTime, store.ClusterTime)) : -1;
+        var attached = query.HasKeys ? leases.KeysOf(query.Lease) : null;
+        var isWhole = attached is null
+            || (attached.Count <= ViewLimits.LoopStepsMax && attached.Sum(key => (long)key.Length) <= ViewLimits.LoopLeaseBytesMax);
+        IEnumerable<ReadOnlyMemory<byte>> listed = isWhole ? attached?.AsEnumerable() ?? [] : [attached!.Min, attached.Max];
+        ReadOnlyMemory<byte>[] copies = [.. listed.Select(key => key.ToArray())];
+        return (new(store.Revision, query.Lease, secondsLeft, lease?.TimeToLiveSeconds ?? 0, copies), isWhole);
+    }
+
+    // On a replica no lease runs out.
+    private long FindSecondsLeft(Lease lease, long time) =>
+        store.Replica.Rules.AcceptsWrites ? Math.Max(lease.EndsAt - time, 0) / 1_000 : lease.TimeToLiveSeconds;
 
     // The keys are deleted in the order of their bytes, all at one revision.
     private async Resumable<OperationResult> End(Lease lease)

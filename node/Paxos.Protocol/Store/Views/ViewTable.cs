@@ -29,7 +29,7 @@ public sealed class ViewTable(ViewLimits limits, Prng random)
 
     internal HeldViews Held => views;
 
-    /// <summary>Closes the views that exceed the limits. After the first tick, a write with a truncated response opens a view.</summary>
+    /// <summary>Closes the views that exceed the limits. After the first tick, a compaction may open one.</summary>
     public void Tick(KeyValueStore store, Instant now)
     {
         views.AttachStore(store, now);
@@ -44,6 +44,11 @@ public sealed class ViewTable(ViewLimits limits, Prng random)
         if (operation is BoundedReadOperation bounded && TryServeInline(store, caller, bounded) is { } small)
         {
             return (small, null);
+        }
+
+        if (operation is WeighOperation weigh)
+        {
+            return (store.Sizes.Weigh(weigh), null);
         }
 
         if (queriesInFlight.Count >= ViewLimits.WorkMax || queriesInFlight.Contains(query))
@@ -90,6 +95,31 @@ public sealed class ViewTable(ViewLimits limits, Prng random)
         hashInFlight = query;
         var view = store.Snapshot();
         return (null, ViewWork.InSteps(query, view, budget => view.Hash(hash.Revision, budget)));
+    }
+
+    /// <summary>Serves a lease's time to live. If the lease has many keys, it opens a view of them.</summary>
+    /// <param name="leaderTime">The leader's clock, at or after the arrival of the query.</param>
+    public (OperationResult? Result, ViewWork? Work) Serve(
+        KeyValueStore store, ViewQuery query, Caller? caller, TimeToLiveOperation read, long leaderTime, Instant now)
+    {
+        if (store.FindRefusal(caller, read) is { } refusal)
+        {
+            return (refusal, null);
+        }
+
+        var (result, isWhole) = store.Leasing.ReadAt(read, leaderTime);
+        if (isWhole)
+        {
+            return (result, null);
+        }
+
+        if (queriesInFlight.Count >= ViewLimits.WorkMax || !queriesInFlight.Add(query))
+        {
+            return default;
+        }
+
+        views.AttachStore(store, now);
+        return Open(query, store.Snapshot(), new([LeaseScanReader.ScanOf(result)], ViewLimits.UsualSliceBytes), result, now);
     }
 
     /// <summary>Records that work has ended.</summary>
@@ -224,14 +254,13 @@ public sealed class ViewTable(ViewLimits limits, Prng random)
     private (OperationResult?, ViewWork?) OpenScans(
         KeyValueStore store, ViewQuery query, Caller? caller, OpenViewOperation open, Instant now)
     {
-        if ((OperationRules.Check(open) ?? open.Scans.Select(scan => store.FindRefusal(caller, scan.Source)).FirstOrDefault(IsFailure))
+        if ((OperationRules.Check(open) ?? open.Scans.Select(scan => store.FindRefusal(caller, scan.Authorized)).FirstOrDefault(IsFailure))
             is { } refusal)
         {
             return (refusal, null);
         }
 
-        var current = store.Current();
-        var revisionError = open.Scans.Select(scan => current.CheckRevision(scan.Revision)).FirstOrDefault(IsFailure);
+        var revisionError = store.Current().CheckRevisions(open.Scans);
         var view = revisionError is null ? store.Snapshot() : views.FindCovering(open.Scans);
         return view is null ? (revisionError, null) : Open(query, view, open, outline: null, now);
 
