@@ -1,6 +1,7 @@
 using System.Buffers;
 using System.Text.Json;
 using Google.Protobuf;
+using Google.Protobuf.Collections;
 using Grpc.Core;
 using Paxos.Node.Protos.Etcd;
 
@@ -89,7 +90,7 @@ internal static class TransactionDepth
         return 1 + (deepest / TokensPerLevel);
     }
 
-    private static int Of(IList<RequestOp> operations)
+    private static int Of(RepeatedField<RequestOp> operations)
     {
         var deepest = 0;
         for (var index = 0; index < operations.Count; index++)

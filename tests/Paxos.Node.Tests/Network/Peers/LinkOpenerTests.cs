@@ -5,7 +5,6 @@ using Paxos.Node.Network.Peers;
 using Paxos.Node.Settings;
 using Paxos.Node.Tests.Cli;
 using Paxos.Protocol;
-using Paxos.Protocol.Encoding;
 using Paxos.Protocol.Messages;
 
 namespace Paxos.Node.Tests.Network.Peers;

@@ -1,7 +1,5 @@
 using Google.Protobuf;
 using Grpc.Core;
-using Paxos.Node.ClientApi.Requests;
-using Paxos.Node.ClientApi.Traffic;
 using Paxos.Node.ClientApi.Users;
 using Paxos.Node.FlowControl;
 using Paxos.Node.Protos.Etcd;

@@ -1,5 +1,4 @@
 using Grpc.Core;
-using Paxos.Node.ClientApi.Requests;
 using Paxos.Node.FlowControl;
 using Paxos.Node.FlowControl.Admission;
 using Paxos.Node.Network;
