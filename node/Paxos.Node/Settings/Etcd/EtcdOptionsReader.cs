@@ -80,6 +80,7 @@ internal sealed class EtcdOptionsReader
                 : null,
             Token = members.Token,
             MemberNames = members.Names,
+            SavedMembers = members.Saved,
             Listeners = [.. ports, .. ownPorts],
             Tls = tls,
             Sites = ReadSites(options.Sites),

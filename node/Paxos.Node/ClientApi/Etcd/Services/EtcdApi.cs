@@ -46,6 +46,7 @@ internal static class EtcdApi
         services.AddSingleton<WatchService>();
         services.AddSingleton<LeaseService>();
         services.AddSingleton<MemberChanges>();
+        services.AddSingleton<MemberAddresses>();
         services.AddSingleton<MemberAttributes>();
         services.AddSingleton<ClusterService>();
         services.AddSingleton<MaintenanceService>();
@@ -62,6 +63,7 @@ internal static class EtcdApi
         endpoints.Use(services.GetRequiredService<CallGuard>().InvokeAsync);
         endpoints.Use(services.GetRequiredService<StreamAdmission>().InvokeAsync);
         endpoints.Use(services.GetRequiredService<RequestAdmission>().InvokeAsync);
+        endpoints.Use(UnreadableRequests.InvokeAsync);
         var metering = new CallMetering(services.GetRequiredService<NodeMeters>());
         endpoints.MapGrpcService<KvService>().WithMetadata(clientPorts).Add(metering.Wrap);
         endpoints.MapGrpcService<WatchService>().WithMetadata(clientPorts).Add(metering.Wrap);
