@@ -64,12 +64,15 @@ public sealed class OverloadTests
         await named;
     }
 
-    [Fact]
+    [Theory]
     [Trait("Rule", "S7")]
-    public async Task Renewal_and_lock_pass_the_workers_of_a_queue_that_was_empty_when_it_was_last_polled()
+    [InlineData(null)]
+    [InlineData("learner1")]
+    [LongInlineData("proposer1")]
+    public async Task Lease_and_lock_pass_the_workers_of_a_queue_that_was_empty_when_it_was_last_polled(string? ofLastRelease)
     {
         const int Workers = 400;
-        await using var cluster = await StartAsync();
+        await using var cluster = await StartAsync(ofLastRelease, settings: []);
         using var other = cluster.Clients[0].Another(ProcessCluster.Timeout);
         var keys = new KV.KVClient(cluster.Clients[0].Channel);
         var leases = new Lease.LeaseClient(other.Channel);
@@ -91,6 +94,7 @@ public sealed class OverloadTests
         Assert.InRange(renewals.ResponseStream.Current.Header.Revision - lease.Header.Revision, 0, Workers / 10);
         Assert.InRange((await locking).Header.Revision - lease.Header.Revision, 1, Workers / 10);
         await Task.WhenAll(workers);
+        Assert.InRange((await leases.LeaseTimeToLiveAsync(new LeaseTimeToLiveRequest { ID = lease.ID })).TTL, 3_000, 3_600);
     }
 
     [Fact]
@@ -150,9 +154,17 @@ public sealed class OverloadTests
         Assert.Equal(NodePorts.PeerWindowBytes, await ReadWindowAsync(cluster["acceptor1"].PeerAddress));
     }
 
-    private static async Task<ProcessCluster> StartAsync(params string[] settings)
+    private static Task<ProcessCluster> StartAsync(params string[] settings) => StartAsync(ofLastRelease: null, settings);
+
+    private static async Task<ProcessCluster> StartAsync(string? ofLastRelease, string[] settings)
     {
+        var released = ofLastRelease is null ? null : await Releases.BuildNodeAsync(Releases.Last);
         var cluster = new ProcessCluster(NodeUnderTest.Path, new ClusterShape(1, 1, 1, 1), settings);
+        if (released is not null)
+        {
+            cluster[ofLastRelease!].Program = released;
+        }
+
         try
         {
             cluster.StartMissing();
