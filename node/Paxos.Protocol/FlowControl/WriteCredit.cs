@@ -25,10 +25,16 @@ public sealed class WriteCredit
     // How far writes may overshoot the disk limit: a small part of the reserve that a learner keeps free.
     private const long DiskOvershootBytesMax = 16 << 20;
 
+    // Large writes keep their credit while they wait for their turn at the learners, and a kept value is large although its request is
+    // not. So they leave a part of the credit, with which small writes pass them.
+    private const long SmallBytesMax = 16 << 10;
+    private const int ReserveDivisor = 8;
+
     private readonly LinkedList<WaitingWrite> waiting = [];
     private long credit = InFlightWindow.BytesMax;
     private long nextCheckAtBytes = 1 << 20;
     private long lastWaitingNumber;
+    private long passedBytes;
     private bool wasChecked;
     private bool isDiskFull;
 
@@ -76,7 +82,7 @@ public sealed class WriteCredit
     /// <summary>Takes credit for a write; false if it must <see cref="Wait"/>.</summary>
     public bool TryTake(long bytes)
     {
-        var fits = waiting.Count == 0 && Fits(bytes);
+        var fits = waiting.Count == 0 ? Fits(bytes) : TryPass(bytes);
         taken += fits ? bytes : 0;
         return fits;
     }
@@ -93,6 +99,7 @@ public sealed class WriteCredit
             return false;
         }
 
+        passedBytes = write == waiting.First ? 0 : passedBytes;
         waiting.Remove(write);
         return true;
     }
@@ -115,9 +122,11 @@ public sealed class WriteCredit
         AlarmCause = FindExceeded(0) ?? previousCause;
         isDiskFull = size?.Bytes >= Capacity.Disk?.Bytes;
         NeededBytes = 0;
+        AdmitPassing();
         while (waiting.First?.Value is { } next && Evaluate(next, check) is { } isAdmitted)
         {
             waiting.RemoveFirst();
+            passedBytes = 0;
             taken += isAdmitted ? next.Bytes : 0;
             next.Decide(isAdmitted);
         }
@@ -125,7 +134,32 @@ public sealed class WriteCredit
         nextCheckAtBytes = taken + BytesUntilNextCheck();
     }
 
-    private bool Fits(long bytes) => taken - counted + bytes <= credit;
+    // The first credit has no reserve, so that a burst of a whole window does not wait for the first check.
+    private bool Fits(long bytes) =>
+        taken - counted + bytes <= credit - (bytes > SmallBytesMax && wasChecked ? credit / ReserveDivisor : 0);
+
+    // Only so much passes the first write that waits, or that might never find its credit free.
+    private bool TryPass(long bytes)
+    {
+        var passes = bytes <= SmallBytesMax && waiting.First!.Value.Bytes > SmallBytesMax
+            && passedBytes + bytes <= credit / ReserveDivisor && Fits(bytes);
+        passedBytes += passes ? bytes : 0;
+        return passes;
+    }
+
+    private void AdmitPassing()
+    {
+        for (var next = waiting.First?.Next; next is { Value: var write } current;)
+        {
+            next = current.Next;
+            if (TryPass(write.Bytes))
+            {
+                waiting.Remove(current);
+                taken += write.Bytes;
+                write.Decide(true);
+            }
+        }
+    }
 
     // Whether the write is accepted; null if it must keep waiting.
     private bool? Evaluate(WaitingWrite write, SizeCheck check)

@@ -278,7 +278,7 @@ public sealed class ProposerTests : ProposerFixture
         proposer.TakeEffects();
         Confirm(proposer, ballot);
 
-        Assert.Equal([new ReadIndexResponse(5, At(1)) { ClusterTime = 0 }], proposer.Sent<ReadIndexResponse>());
+        Assert.Equal([new ReadIndexResponse(5, At(1)) { ClusterTime = 10 }], proposer.Sent<ReadIndexResponse>());
     }
 
     [Fact]

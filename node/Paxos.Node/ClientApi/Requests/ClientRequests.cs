@@ -211,7 +211,9 @@ internal sealed class ClientRequests(Inbox inbox, NodeId client, NodeGate node, 
     {
         if (scheduler.TryWithdraw(request))
         {
-            request.TrySetResult(request.Lane!.AnsweredAt > request.Since
+            // The lane of heavy writes pauses, so an earlier response counts there too.
+            var since = request.Visits > 0 ? request.Since - RequestTimeouts.Maximum : request.Since;
+            request.TrySetResult(request.Lane!.AnsweredAt > since
                 ? Reject(request, ClientResponseKind.Overloaded, $"the request was still queued after {(long)waited.TotalMilliseconds} ms")
                 : Reject(request, ClientResponseKind.Unavailable, "the requests queued before this one got no response in time"));
         }

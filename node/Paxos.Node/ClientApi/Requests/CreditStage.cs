@@ -17,6 +17,9 @@ internal sealed class CreditStage(WriteGate writes, ClientRequests queue, NodeGa
     // The id of a request that has not reached the client role.
     private const ulong NotSent = 0;
 
+    // A write that got its credit just before its deadline would end with an unknown result, where it could have been refused.
+    private const double WaitShare = 0.75;
+
     // Not async, to save an allocation: the credit is nearly always there.
     public Task<ClientResponse> SendAsync(
         Operation withCaller,
@@ -26,7 +29,7 @@ internal sealed class CreditStage(WriteGate writes, ClientRequests queue, NodeGa
         Requester requester,
         CancellationToken cancellationToken)
     {
-        var credit = requester.Growth > 0 ? writes.TakeAsync(requester.Growth, withCaller, timeout, cancellationToken) : null;
+        var credit = requester.Growth > 0 ? writes.TakeAsync(requester.Growth, withCaller, timeout * WaitShare, cancellationToken) : null;
         return credit is null or { IsCompletedSuccessfully: true, Result: null }
             ? queue.SendAsync(encoded, kind, timeout, requester, cancellationToken)
             : SendWhenGrantedAsync(credit, encoded, kind, timeout, requester, cancellationToken);
