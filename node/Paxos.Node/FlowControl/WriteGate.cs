@@ -56,9 +56,10 @@ internal sealed class WriteGate(TimeProvider timeProvider)
     /// <exception cref="TimeoutException">No credit came within the deadline.</exception>
     public Task<WriteVerdict?> TakeAsync(long bytes, Operation wrapped, TimeSpan deadline, CancellationToken cancellationToken)
     {
+        var isGuessed = WriteGrowth.IsGuessed(Caller.Unwrap(wrapped).Inner, bytes);
         lock (gate)
         {
-            var decision = control.Credit.TryTake(bytes) ? Granted : WaitAsync(bytes, wrapped, deadline, cancellationToken);
+            var decision = control.Credit.TryTake(bytes, isGuessed) ? Granted : WaitAsync(bytes, wrapped, deadline, cancellationToken);
             if (control.Credit.IsCheckDue)
             {
                 sizeCheckDue.TrySetResult();

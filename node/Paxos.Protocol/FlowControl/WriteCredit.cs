@@ -25,8 +25,8 @@ public sealed class WriteCredit
     // How far writes may overshoot the disk limit: a small part of the reserve that a learner keeps free.
     private const long DiskOvershootBytesMax = 16 << 20;
 
-    // Large writes keep their credit while they wait for their turn at the learners, and a kept value is large although its request is
-    // not. So they leave a part of the credit, with which small writes pass them.
+    // A small request that keeps a value takes much credit, and holds it while it waits for its turn at the learners. So writes whose
+    // size is a guess leave a part of the credit, with which small writes pass them.
     private const long SmallBytesMax = 16 << 10;
     private const int ReserveDivisor = 8;
 
@@ -80,9 +80,10 @@ public sealed class WriteCredit
     }
 
     /// <summary>Takes credit for a write; false if it must <see cref="Wait"/>.</summary>
-    public bool TryTake(long bytes)
+    /// <param name="isGuessed">Whether its size is not certain.</param>
+    public bool TryTake(long bytes, bool isGuessed = false)
     {
-        var fits = waiting.Count == 0 ? Fits(bytes) : TryPass(bytes);
+        var fits = waiting.Count == 0 ? Fits(bytes, isGuessed) : TryPass(bytes);
         taken += fits ? bytes : 0;
         return fits;
     }
@@ -134,9 +135,7 @@ public sealed class WriteCredit
         nextCheckAtBytes = taken + BytesUntilNextCheck();
     }
 
-    // The first credit has no reserve, so that a burst of a whole window does not wait for the first check.
-    private bool Fits(long bytes) =>
-        taken - counted + bytes <= credit - (bytes > SmallBytesMax && wasChecked ? credit / ReserveDivisor : 0);
+    private bool Fits(long bytes, bool isGuessed = false) => taken - counted + bytes <= credit - (isGuessed ? credit / ReserveDivisor : 0);
 
     // Only so much passes the first write that waits, or that might never find its credit free.
     private bool TryPass(long bytes)
@@ -164,7 +163,7 @@ public sealed class WriteCredit
     // Whether the write is accepted; null if it must keep waiting.
     private bool? Evaluate(WaitingWrite write, SizeCheck check)
     {
-        if (Fits(write.Bytes))
+        if (Fits(write.Bytes, isGuessed: write.Bytes > write.KnownBytes))
         {
             return true;
         }

@@ -35,5 +35,8 @@ public static class WriteGrowth
         _ => Estimate(operation),
     };
 
+    /// <summary>Whether an operation's <paramref name="estimate"/> contains a guess. A small one needs no second look.</summary>
+    public static bool IsGuessed(Operation operation, long estimate) => estimate > CopiedValueBytesGuess && Known(operation) < estimate;
+
     private static long BytesOf(KeyValue change) => change.IsTombstone ? 0 : NewKeyOverheadBytes + change.Key.Length + change.Value.Length;
 }

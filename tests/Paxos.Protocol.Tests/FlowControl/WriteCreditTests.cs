@@ -15,13 +15,12 @@ public sealed class WriteCreditTests
     {
         // Until the store's size is known, the credit is a sixteenth of the quota: four large writes.
         credit.SetLimits(quotaBytes: 64 * Large, StoreCapacity.Unknown);
-        Check(endedBytes: 0);
     }
 
     [Fact]
     public void A_small_write_passes_large_ones_that_wait_for_credit()
     {
-        while (credit.TryTake(Large))
+        while (credit.TryTake(Large, isGuessed: true))
         {
         }
 
