@@ -26,6 +26,9 @@ public interface ILaneRequest
 
     /// <summary>The work of a write that was found heavy; 0 for any other request.</summary>
     public long Visits => 0;
+
+    /// <summary>Whether it has had its turn among the heavy writes, and was then found heavier.</summary>
+    public bool HasHadTurn => false;
 }
 
 /// <summary>
@@ -85,6 +88,9 @@ public sealed class RequestLanes
 
     private const int LightBytesMax = 4 << 10;
     private const int ClassCount = (int)RequestClass.Liveness + 1;
+
+    // A write that has grown goes first. Behind the others, whose weights are as stale, it would wait until all were weighed again.
+    private static readonly FlowId Reweighed = new(string.Empty, ulong.MaxValue);
 
     // One lane per class for each of the kinds 1 to 3: write, linearizable read and serializable read. The last is for heavy writes.
     private readonly Lane[] lanes = CreateLanes();
@@ -148,7 +154,9 @@ public sealed class RequestLanes
         }
 
         added.Queued = null;
-        added.Place = lane.Waiting.Enqueue(added.Flow, added, Lane.SizeOf(added, added.Visits));
+        added.Place = added.HasHadTurn
+            ? lane.Waiting.Enqueue(Reweighed, added, bytes: 1)
+            : lane.Waiting.Enqueue(added.Flow, added, Lane.SizeOf(added, added.Visits));
         return Arrival.Waits;
     }
 

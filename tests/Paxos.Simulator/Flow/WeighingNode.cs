@@ -32,6 +32,8 @@ internal sealed class FlowWrite(ulong caller, RequestClass requestClass, Operati
 
     public long Visits => Request.Visits;
 
+    public bool HasHadTurn { get; set; }
+
     public Lane? Lane { get; set; }
 
     public FairQueue<ILaneRequest>.Place? Place { get; set; }
@@ -106,6 +108,7 @@ internal sealed class WeighingNode(FlowRun run, CostlyStore store, bool hasLearn
         FlowRun.Expect(kind == ClientResponseKind.Heavy, "flow-progress", () => "a write was never weighed.");
         if (Finish(write, isDone: false, visits: 0) is { IsAbandoned: false } refused)
         {
+            refused.HasHadTurn = refused.Visits > 0;
             refused.Request = refused.Request with { Visits = visits };
             Add(refused);
         }

@@ -245,6 +245,7 @@ internal enum PlantedBug
     FirstWeightIsRemembered,
     OnlyRangesAreWeighed,
     HeavyWritesNeverPause,
+    GrownWriteLosesItsTurn,
 
     // Forwarded votes.
     ReadIndexOmitsForwarded,

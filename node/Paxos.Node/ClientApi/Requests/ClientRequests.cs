@@ -105,7 +105,7 @@ internal sealed class ClientRequests(Inbox inbox, NodeId client, NodeGate node, 
                 requester.Trace?.Add(CallWait.Queue, scheduler.FindQueueTime(request));
                 left = RequestTimeouts.Left(deadline, timeProvider.GetElapsedTime(start));
                 var heavy = request.Request with { Visits = response.Visits, DeadlineMilliseconds = (long)left.TotalMilliseconds };
-                request = new ScheduledRequest(heavy, requester);
+                request = new ScheduledRequest(heavy, requester) { HasHadTurn = request.Visits > 0 };
             }
         }
         finally

@@ -36,6 +36,8 @@ internal sealed class ScheduledRequest(ClientRequest request, Requester requeste
 
     public long Visits => Request.Visits;
 
+    public bool HasHadTurn { get; init; }
+
     /// <summary>Deducts the time in the queue from the deadline of a request that is about to be sent.</summary>
     public void AdjustDeadline()
     {
