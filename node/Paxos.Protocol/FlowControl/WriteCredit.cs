@@ -25,10 +25,16 @@ public sealed class WriteCredit
     // How far writes may overshoot the disk limit: a small part of the reserve that a learner keeps free.
     private const long DiskOvershootBytesMax = 16 << 20;
 
+    // A small request that keeps a value takes much credit, and holds it while it waits for its turn at the learners. So writes whose
+    // size is a guess leave a part of the credit, with which small writes pass them.
+    private const long SmallBytesMax = 16 << 10;
+    private const int ReserveDivisor = 8;
+
     private readonly LinkedList<WaitingWrite> waiting = [];
     private long credit = InFlightWindow.BytesMax;
     private long nextCheckAtBytes = 1 << 20;
     private long lastWaitingNumber;
+    private long passedBytes;
     private bool wasChecked;
     private bool isDiskFull;
 
@@ -74,9 +80,10 @@ public sealed class WriteCredit
     }
 
     /// <summary>Takes credit for a write; false if it must <see cref="Wait"/>.</summary>
-    public bool TryTake(long bytes)
+    /// <param name="isGuessed">Whether its size is not certain.</param>
+    public bool TryTake(long bytes, bool isGuessed = false)
     {
-        var fits = waiting.Count == 0 && Fits(bytes);
+        var fits = waiting.Count == 0 ? Fits(bytes, isGuessed) : TryPass(bytes);
         taken += fits ? bytes : 0;
         return fits;
     }
@@ -93,6 +100,7 @@ public sealed class WriteCredit
             return false;
         }
 
+        passedBytes = write == waiting.First ? 0 : passedBytes;
         waiting.Remove(write);
         return true;
     }
@@ -115,9 +123,11 @@ public sealed class WriteCredit
         AlarmCause = FindExceeded(0) ?? previousCause;
         isDiskFull = size?.Bytes >= Capacity.Disk?.Bytes;
         NeededBytes = 0;
+        AdmitPassing();
         while (waiting.First?.Value is { } next && Evaluate(next, check) is { } isAdmitted)
         {
             waiting.RemoveFirst();
+            passedBytes = 0;
             taken += isAdmitted ? next.Bytes : 0;
             next.Decide(isAdmitted);
         }
@@ -125,12 +135,35 @@ public sealed class WriteCredit
         nextCheckAtBytes = taken + BytesUntilNextCheck();
     }
 
-    private bool Fits(long bytes) => taken - counted + bytes <= credit;
+    private bool Fits(long bytes, bool isGuessed = false) => taken - counted + bytes <= credit - (isGuessed ? credit / ReserveDivisor : 0);
+
+    // Only so much passes the first write that waits, or that might never find its credit free.
+    private bool TryPass(long bytes)
+    {
+        var passes = bytes <= SmallBytesMax && waiting.First!.Value.Bytes > SmallBytesMax
+            && passedBytes + bytes <= credit / ReserveDivisor && Fits(bytes);
+        passedBytes += passes ? bytes : 0;
+        return passes;
+    }
+
+    private void AdmitPassing()
+    {
+        for (var next = waiting.First?.Next; next is { Value: var write } current;)
+        {
+            next = current.Next;
+            if (TryPass(write.Bytes))
+            {
+                waiting.Remove(current);
+                taken += write.Bytes;
+                write.Decide(true);
+            }
+        }
+    }
 
     // Whether the write is accepted; null if it must keep waiting.
     private bool? Evaluate(WaitingWrite write, SizeCheck check)
     {
-        if (Fits(write.Bytes))
+        if (Fits(write.Bytes, isGuessed: write.Bytes > write.KnownBytes))
         {
             return true;
         }
