@@ -1,5 +1,6 @@
 using System.IO.Pipelines;
 using System.Net.Security;
+using Paxos.Node.Network.Streams;
 
 namespace Paxos.Node.Network.Connections;
 
@@ -65,7 +66,7 @@ internal sealed class TlsPipe : IDuplexPipe
             while (!read.IsCompleted);
             await stream.ShutdownAsync();
         }
-        catch (Exception failure) when (TlsPort.IsBroken(failure))
+        catch (Exception failure) when (TransportStream.IsBroken(failure))
         {
             // The connection broke. The web server notices that at its next read or flush.
         }

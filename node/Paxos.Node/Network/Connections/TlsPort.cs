@@ -1,10 +1,9 @@
 using System.Net;
 using System.Net.Security;
-using System.Net.Sockets;
 using System.Security.Authentication;
-using System.Security.Cryptography;
 using Microsoft.AspNetCore.Connections;
 using Microsoft.AspNetCore.Connections.Features;
+using Paxos.Node.Network.Streams;
 using Paxos.Node.Network.Tls;
 using Paxos.Node.Settings;
 using Paxos.Node.Telemetry.Logging;
@@ -35,10 +34,6 @@ internal sealed partial class TlsPort(
     private readonly SemaphoreSlim handshakeSlots = new(HandshakesMax);
     private readonly string port = NodeListener.NameOf(listener.Kind);
     private readonly TimeProvider timeProvider = certificates.TimeProvider;
-
-    /// <summary>Whether an exception was caused by the remote side or the network.</summary>
-    public static bool IsBroken(Exception failure) => failure is IOException or SocketException or OperationCanceledException
-        or AuthenticationException or CryptographicException or InvalidOperationException;
 
     public ConnectionDelegate Wrap(ConnectionDelegate next) => async connection =>
     {
@@ -86,7 +81,7 @@ internal sealed partial class TlsPort(
                 return true;
             }
         }
-        catch (Exception failure) when (IsBroken(failure))
+        catch (Exception failure) when (TransportStream.IsBroken(failure))
         {
             if (deadline.IsCancellationRequested)
             {

@@ -2,7 +2,7 @@ using System.IO.Pipelines;
 using System.Net.Security;
 using System.Security.Authentication;
 using Paxos.Api.Certificates;
-using Paxos.Node.Network.Connections;
+using Paxos.Node.Network.Streams;
 
 namespace Paxos.Node.Network.Tls;
 
@@ -49,7 +49,7 @@ internal static class TrialHandshake
             await authenticate(stream);
             return null;
         }
-        catch (Exception failure) when (TlsPort.IsBroken(failure))
+        catch (Exception failure) when (TransportStream.IsBroken(failure))
         {
             return failure.GetBaseException().Message;
         }

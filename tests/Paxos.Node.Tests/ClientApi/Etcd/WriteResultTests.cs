@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using Google.Protobuf;
 using Grpc.Core;
 using Grpc.Net.Client;
@@ -102,6 +103,27 @@ public sealed class WriteResultTests
         Assert.Equal("etcdserver: too many requests", refusal.Status.Detail);
         Assert.Equal(Large, (await put).PrevKv.Value.ToStringUtf8());
         Assert.Equal((await put).Header.Revision, port.Role.Revision);
+    }
+
+    [Fact]
+    public async Task The_response_to_a_write_waits_longer_for_a_busy_learner_than_a_read_does()
+    {
+        await using var port = await StartAsync();
+        await port.PutAsync("k", Large);
+        var timeouts = new ConcurrentBag<long>();
+        port.Role.Instead = (request, operation) =>
+        {
+            if (operation is OpenViewOperation or ReadSliceOperation)
+            {
+                timeouts.Add(request.DeadlineMilliseconds);
+            }
+
+            return null;
+        };
+
+        await port.Kv.PutAsync(new() { Key = Key, PrevKv = true });
+
+        Assert.InRange(timeouts.Min(), 30_000, 40_000);
     }
 
     [Fact]

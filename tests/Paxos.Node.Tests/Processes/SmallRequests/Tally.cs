@@ -118,7 +118,7 @@ internal sealed partial class Tally(Kind kind)
 
         (int Count, string Text)[] findings =
         [
-            (HasAnswer ? 0 : 1, "no caller was answered"),
+            (HasAnswer ? 0 : 1, $"no caller was answered: {string.Join("; ", Reasons)}"),
             (marked.Count(call => call.Outcome == Outcome.TimedOut && watchers[call.Node].WasPrompt(call.Marker, call.SentAt)),
                 "a write was executed promptly, and reported as timed out"),
             (marked.Count(call => call.Outcome == Outcome.Refused && stored?.Contains(call.Marker) == true), "a refused write was stored"),

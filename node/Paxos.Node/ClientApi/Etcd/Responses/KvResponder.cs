@@ -50,7 +50,7 @@ internal sealed class KvResponder(EtcdStore store, ViewOpener views, ResponseBud
 
         var truncated = new CutAnswer(operation, outline, header.Revision);
 
-        // Clients repeat no write, so its response waits for memory as long as the caller does.
+        // Clients repeat no write, so its response waits for memory and for a busy learner as long as the caller does.
         Patience? patience = kind == RequestKind.Write
             ? new Patience(store.TimeLeftOf(context, WritePatienceMax), OutlastsStalls: truncated.HasWritten)
             : null;
@@ -103,7 +103,7 @@ internal sealed class KvResponder(EtcdStore store, ViewOpener views, ResponseBud
         try
         {
             // The view comes first, because the size of a response decides when it gets memory.
-            opened ??= await views.RequestViewAsync(credentials, truncated.Scans, cancellation);
+            opened ??= await views.RequestViewAsync(new ViewCaller(credentials, patience), truncated.Scans, cancellation);
             using var stream = await views.OpenAsync(context, credentials, truncated.Scans, opened, cancellation, patience);
             store.Recorder.CountStreamedBytes(context, truncated.Scans[0].Source, stream.Sizes.Sum(size => size.Bytes));
             var response = toResponse(truncated.Complete(stream.Sizes, ResponseLayout.Marker));

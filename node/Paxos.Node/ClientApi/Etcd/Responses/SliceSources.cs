@@ -1,6 +1,7 @@
 using Grpc.Core;
 using Paxos.Node.ClientApi.Requests;
 using Paxos.Node.ClientApi.Users;
+using Paxos.Node.FlowControl;
 using Paxos.Protocol.Messages;
 using Paxos.Protocol.Store;
 
@@ -20,8 +21,14 @@ internal interface ISliceSource : IDisposable
     public Task<OperationResult> ReadAsync(int index, CancellationToken cancellationToken);
 }
 
+/// <summary>In whose name a view is read, and how long each request for it may take.</summary>
+internal readonly record struct ViewCaller(Credentials Credentials, Patience? Patience = null)
+{
+    public TimeSpan StepTimeout => Patience?.Timeout > RequestTimeouts.Maximum ? Patience.Value.Timeout : RequestTimeouts.Maximum;
+}
+
 /// <summary>A view that a learner holds.</summary>
-internal sealed class LearnerView(StoreGateway store, Credentials credentials, ViewResult openedView) : ISliceSource
+internal sealed class LearnerView(StoreGateway store, ViewCaller caller, ViewResult openedView) : ISliceSource
 {
     public IReadOnlyList<ScanSize> Sizes { get; private set; } = openedView.Sizes;
 
@@ -50,5 +57,5 @@ internal sealed class LearnerView(StoreGateway store, Credentials credentials, V
         .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
 
     private Task<OperationResult> RunOnLearnerAsync(ViewStep operation, CancellationToken cancellationToken) =>
-        store.TryRunAsync(credentials, operation, RequestKind.SerializableRead, RequestTimeouts.Maximum, cancellationToken);
+        store.TryRunAsync(caller.Credentials, operation, RequestKind.SerializableRead, caller.StepTimeout, cancellationToken);
 }

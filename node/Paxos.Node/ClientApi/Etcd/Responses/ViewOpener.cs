@@ -1,5 +1,4 @@
 using Grpc.Core;
-using Paxos.Node.ClientApi.Requests;
 using Paxos.Node.ClientApi.Users;
 using Paxos.Node.FlowControl;
 using Paxos.Node.Telemetry;
@@ -27,7 +26,7 @@ internal sealed class ViewOpener(EtcdStore store, ResponseBudget budget, INodeSt
 
     /// <summary>Reserves memory, opens a view of the scans (range or event reads), and has the learner compute their size.</summary>
     /// <param name="opened">The view, if a learner has opened it already.</param>
-    /// <param name="patience">By default, that of a read.</param>
+    /// <param name="patience">How long it waits for memory, and for each part; by default as long as a read.</param>
     /// <exception cref="RpcException">There is no memory, or the scans cannot be read.</exception>
     public async Task<StreamedResponse> OpenAsync(
         ServerCallContext context,
@@ -37,7 +36,8 @@ internal sealed class ViewOpener(EtcdStore store, ResponseBudget budget, INodeSt
         CancellationToken cancellationToken,
         Patience? patience = null)
     {
-        var viewToDispose = opened is null ? null : new LearnerView(store, credentials, opened);
+        var reader = new ViewCaller(credentials, patience);
+        var viewToDispose = opened is null ? null : new LearnerView(store, reader, opened);
         StreamingReservation? reservation = null;
         try
         {
@@ -47,10 +47,10 @@ internal sealed class ViewOpener(EtcdStore store, ResponseBudget budget, INodeSt
                 context.GetHttpContext(), ResponseBudget.BytesOf(opened), roundTrip, patience.Value, cancellationToken);
             var view = viewToDispose;
             viewToDispose = null;
-            var source = await OpenAndMeasureAsync(credentials, scans, view, cancellationToken);
+            var source = await OpenAndMeasureAsync(reader, scans, view, cancellationToken);
             reservation.Memory!.SetWaiting(forCaller: true);
             return new StreamedResponse(
-                source, reservation, () => OpenAndMeasureAsync(credentials, scans, view: null, cancellationToken), cancellationToken)
+                source, reservation, () => OpenAndMeasureAsync(reader, scans, view: null, cancellationToken), cancellationToken)
             {
                 Trace = credentials.Trace,
             };
@@ -65,7 +65,7 @@ internal sealed class ViewOpener(EtcdStore store, ResponseBudget budget, INodeSt
 
     /// <summary>Opens a view of the scans without reserving memory.</summary>
     /// <exception cref="RpcException">The scans cannot be read.</exception>
-    public async Task<ViewResult> RequestViewAsync(Credentials credentials, IReadOnlyList<Scan> scans, CancellationToken cancellationToken)
+    public async Task<ViewResult> RequestViewAsync(ViewCaller reader, IReadOnlyList<Scan> scans, CancellationToken cancellationToken)
     {
         // Scans read at fixed revisions, so a serializable read suffices unless the learner lags behind them.
         var open = new OpenViewOperation(scans, ResponseBudget.SliceBytes);
@@ -74,7 +74,7 @@ internal sealed class ViewOpener(EtcdStore store, ResponseBudget budget, INodeSt
         return store.Cast<ViewResult>(isBehind ? await RunAsync(RequestKind.LinearizableRead) : result);
 
         Task<OperationResult> RunAsync(RequestKind kind) =>
-            store.TryRunAsync(credentials, open, kind, RequestTimeouts.Maximum, cancellationToken);
+            store.TryRunAsync(reader.Credentials, open, kind, reader.StepTimeout, cancellationToken);
     }
 
     private static async Task<bool> TryMeasureAsync(LearnerView view, CancellationToken cancellationToken)
@@ -91,11 +91,11 @@ internal sealed class ViewOpener(EtcdStore store, ResponseBudget budget, INodeSt
     }
 
     private async Task<ISliceSource> OpenAndMeasureAsync(
-        Credentials credentials, IReadOnlyList<Scan> scans, LearnerView? view, CancellationToken cancellationToken)
+        ViewCaller reader, IReadOnlyList<Scan> scans, LearnerView? view, CancellationToken cancellationToken)
     {
         for (var attempt = 0; attempt < AttemptsMax; attempt++, view = null)
         {
-            view ??= new LearnerView(store, credentials, await RequestViewAsync(credentials, scans, cancellationToken));
+            view ??= new LearnerView(store, reader, await RequestViewAsync(reader, scans, cancellationToken));
             if (await TryMeasureAsync(view, cancellationToken))
             {
                 return view;

@@ -39,7 +39,7 @@ internal sealed class WholeRanges(ResponseBudget budget, SlowCallers slowCallers
                     return new WholeRange((RangeResult)first, null, slowCallers);
                 }
 
-                new LearnerView(store, credentials, view).Dispose();
+                new LearnerView(store, new ViewCaller(credentials), view).Dispose();
                 var bytes = Math.Min(ResponseBudget.BytesOf(view) ?? long.MaxValue, StoreLimits.ResponseBytesMax);
                 memory = await budget.ReserveBufferedAsync(context, bytes, store.DeadlineOf(context));
                 store.Recorder.CountStreamedBytes(context, range, bytes);

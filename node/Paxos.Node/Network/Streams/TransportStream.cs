@@ -1,12 +1,19 @@
 using System.Buffers;
 using System.IO.Pipelines;
+using System.Net.Sockets;
 using System.Runtime.CompilerServices;
+using System.Security.Authentication;
+using System.Security.Cryptography;
 
-namespace Paxos.Node.Network.Connections;
+namespace Paxos.Node.Network.Streams;
 
 /// <summary>A connection's pipes as the stream that TLS runs on. Disposing it leaves them open.</summary>
 internal sealed class TransportStream(IDuplexPipe transport) : DuplexStream
 {
+    /// <summary>Whether an exception was caused by the remote side or the network.</summary>
+    public static bool IsBroken(Exception failure) => failure is IOException or SocketException or OperationCanceledException
+        or AuthenticationException or CryptographicException or InvalidOperationException;
+
     /// <summary>While set, writes are buffered, as with TCP_CORK. The first write after it is cleared flushes them.</summary>
     public bool IsCorked { get; set; }
 

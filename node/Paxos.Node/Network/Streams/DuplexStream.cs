@@ -1,4 +1,4 @@
-namespace Paxos.Node.Network.Connections;
+namespace Paxos.Node.Network.Streams;
 
 /// <summary>A connection as a stream: it has no position and no buffer, and is read asynchronously.</summary>
 internal abstract class DuplexStream : Stream
