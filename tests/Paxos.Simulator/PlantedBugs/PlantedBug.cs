@@ -245,7 +245,6 @@ internal enum PlantedBug
     FirstWeightIsRemembered,
     OnlyRangesAreWeighed,
     HeavyWritesNeverPause,
-    GrownWriteLosesItsTurn,
 
     // Forwarded votes.
     ReadIndexOmitsForwarded,
