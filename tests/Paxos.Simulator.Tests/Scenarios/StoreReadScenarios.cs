@@ -3,6 +3,7 @@ using Paxos.Protocol.Messages;
 using Paxos.Protocol.Roles;
 using Paxos.Protocol.Store;
 using Paxos.Protocol.Store.Codecs;
+using Paxos.Protocol.Store.Work;
 using Paxos.Testing.Roles;
 using static Paxos.Testing.Store.StoreTexts;
 

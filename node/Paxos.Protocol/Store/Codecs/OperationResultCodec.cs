@@ -1,5 +1,6 @@
 using System.Diagnostics;
 using Paxos.Protocol.Encoding;
+using Paxos.Protocol.Store.Work;
 using static Paxos.Protocol.Encoding.ByteReader;
 
 namespace Paxos.Protocol.Store.Codecs;

@@ -1,6 +1,7 @@
 using System.Buffers.Binary;
 using System.Diagnostics;
 using Paxos.Protocol.Encoding;
+using Paxos.Protocol.Store.Work;
 
 namespace Paxos.Protocol.Store.Codecs;
 

@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using Paxos.Protocol.Store.Work;
 
 namespace Paxos.Protocol.Store.Engine;
 

@@ -1,6 +1,4 @@
-using Paxos.Protocol.Store.Work;
-
-namespace Paxos.Protocol.Store;
+namespace Paxos.Protocol.Store.Work;
 
 /// <summary>Asks a learner what writes would cost now. It changes nothing, and only client nodes send it.</summary>
 /// <param name="Writes">Each is encoded on its own, so that a malformed one does not spoil the others.</param>
