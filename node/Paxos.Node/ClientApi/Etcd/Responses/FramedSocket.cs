@@ -1,7 +1,6 @@
 using System.Buffers.Binary;
 using System.Threading.Channels;
 using Microsoft.AspNetCore.Http.Features;
-using Paxos.Node.Network.Connections;
 using Paxos.Node.Network.Streams;
 
 namespace Paxos.Node.ClientApi.Etcd.Responses;
