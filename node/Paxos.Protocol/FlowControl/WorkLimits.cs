@@ -1,5 +1,6 @@
 using Paxos.Protocol.Scheduling;
 using Paxos.Protocol.Store;
+using Paxos.Protocol.Store.Engine;
 using Paxos.Protocol.Store.Work;
 
 namespace Paxos.Protocol.FlowControl;

@@ -2,6 +2,7 @@ using Paxos.Protocol.Encoding;
 using Paxos.Protocol.Messages;
 using Paxos.Protocol.Store;
 using Paxos.Protocol.Store.Codecs;
+using Paxos.Protocol.Store.Engine;
 using Paxos.Protocol.Store.Work;
 
 namespace Paxos.Protocol.FlowControl;

@@ -5,6 +5,7 @@ using Paxos.Protocol.Sessions;
 using Paxos.Protocol.Store;
 using Paxos.Protocol.Store.Codecs;
 using Paxos.Protocol.Store.Engine;
+using Paxos.Protocol.Store.Views;
 using Paxos.Protocol.Store.Work;
 using static Paxos.Testing.Store.StoreTexts;
 

@@ -4,6 +4,7 @@ using Paxos.Protocol.Messages;
 using Paxos.Protocol.Scheduling;
 using Paxos.Protocol.Store;
 using Paxos.Protocol.Store.Codecs;
+using Paxos.Protocol.Store.Engine;
 using Paxos.Protocol.Store.Work;
 
 namespace Paxos.Simulator.Flow;

@@ -1,5 +1,3 @@
-using Paxos.Protocol.Encoding;
-using Paxos.Protocol.Store.Codecs;
 using Paxos.Protocol.Store.Versions;
 using Paxos.Protocol.Store.Work;
 
@@ -34,19 +32,4 @@ internal sealed class CurrentSizes(KeySpace keys, LeaseTable leases, VersionAren
     }
 
     public long CountKeysOf(long lease) => leases.CountKeysOf(lease);
-
-    public WeightsResult Weigh(WeighOperation question) => new([.. question.Writes.Select(Weigh)], Totals);
-
-    private long Weigh(ReadOnlyMemory<byte> write)
-    {
-        try
-        {
-            return WriteWork.Estimate(Caller.Unwrap(OperationCodec.Decode(write)).Inner, this);
-        }
-        catch (EncodingException)
-        {
-            // The store refuses it without any work.
-            return 0;
-        }
-    }
 }

@@ -7,7 +7,7 @@ namespace Paxos.Protocol.Store.Work;
 /// <param name="Bytes">The keys and values of the present ones.</param>
 internal readonly record struct RangeSize(long Keys, long Present, long Absent, long Bytes);
 
-/// <summary>What <see cref="WriteWork"/> needs to know about a store. Each answer takes logarithmic time at most.</summary>
+/// <summary>What weighing a write needs to know about a store. Each answer takes logarithmic time at most.</summary>
 internal interface IStoreSizes
 {
     public StoreTotals Totals { get; }

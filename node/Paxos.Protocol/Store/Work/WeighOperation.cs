@@ -4,5 +4,5 @@ namespace Paxos.Protocol.Store.Work;
 /// <param name="Writes">Each is encoded on its own, so that a malformed one does not spoil the others.</param>
 internal sealed record WeighOperation(IReadOnlyList<ReadOnlyMemory<byte>> Writes) : ViewOperation;
 
-/// <param name="Visits">The estimate of <see cref="WriteWork"/> for each write, in their order.</param>
+/// <param name="Visits">The estimated work of each write, in their order.</param>
 internal sealed record WeightsResult(IReadOnlyList<long> Visits, StoreTotals Totals) : OperationResult;

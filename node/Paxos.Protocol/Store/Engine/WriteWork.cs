@@ -1,7 +1,7 @@
-using Paxos.Protocol.Store.Engine;
 using Paxos.Protocol.Store.Values;
+using Paxos.Protocol.Store.Work;
 
-namespace Paxos.Protocol.Store.Work;
+namespace Paxos.Protocol.Store.Engine;
 
 /// <summary>
 /// Estimates the visits (see <see cref="WorkMeter"/>) that applying a write takes, without running it. Bytes that are read or returned
