@@ -43,7 +43,7 @@ internal sealed partial record SiteStatus(DateTimeOffset At, ulong ClusterId, st
 
     /// <summary>Whether it takes nothing from its source until it has resynchronized, or copies again.</summary>
     public bool HasStopped => Replication is ReplicaCondition.SourceCompacted or ReplicaCondition.SourceRestored
-        or ReplicaCondition.Superseded;
+        or ReplicaCondition.Diverged or ReplicaCondition.Superseded;
 
     /// <summary>Whether the replica's status names this step.</summary>
     public bool Advises(ReplicaAdvice step)
