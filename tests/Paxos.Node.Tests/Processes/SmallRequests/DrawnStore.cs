@@ -127,13 +127,15 @@ internal sealed class DrawnStore
             await PutAsync(Large, perTxn: 1, _ => 0);
         }
 
-        if (Missing.HasFlag(Parts.Wide))
+        // Watches start at the wide prefix's first revision.
+        if (Missing.HasFlag(Parts.Wide) || await IsCompactedAsync(WideRevisions.First))
         {
+            Missing |= Parts.Wide;
             await FillWideAsync(poll);
         }
 
         // Old revisions must have all other parts too.
-        if (Missing != Parts.None || await IsHistoryCompactedAsync())
+        if (Missing != Parts.None || await IsCompactedAsync(HistoryStart))
         {
             await FillHistoryAsync();
         }
@@ -211,11 +213,11 @@ internal sealed class DrawnStore
     }
 
     // A store that fills up compacts by itself.
-    private async Task<bool> IsHistoryCompactedAsync()
+    private async Task<bool> IsCompactedAsync(long revision)
     {
         try
         {
-            await keys.RangeAsync(new() { Key = History.Start, Revision = HistoryStart }, Options);
+            await keys.RangeAsync(new() { Key = History.Start, Revision = revision }, Options);
             return false;
         }
         catch (RpcException failure) when (failure.StatusCode == StatusCode.OutOfRange)
