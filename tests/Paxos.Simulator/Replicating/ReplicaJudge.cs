@@ -88,7 +88,7 @@ internal sealed class ReplicaJudge(ReplicaWorld world)
             var source = world.At(before.Source);
             var isTrue = fault == ReplicaFault.UsersChangedUnderFence
                 ? source.IsEtcd && before.Stage == ReplicaStage.Unfencing
-                    && source.Store.Access.State.Revision != cluster.Store.Access.State.Revision
+                    && StoreContent.Users(source.Store, withPasswords: true) != StoreContent.Users(cluster.Store, withPasswords: true)
                 : fault.Condition == ReplicaCondition.SourceCompacted && source.Store.CompactRevision > cluster.Store.Revision + 1;
             Expect(isTrue, "replica-alarm", () => $"false alarm: {fault}.");
         }
