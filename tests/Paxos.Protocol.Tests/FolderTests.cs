@@ -57,10 +57,9 @@ public sealed partial class FolderTests
         Assert.Equal(2, TiesInCircles([ground, program, upper with { Names = ["Upper", "Program"] }]).Count);
     }
 
-    // Obsolete forwarders call their successors wherever those are, and no live code depends on them.
     private static IEnumerable<SourceFile> Read(string folder) =>
         from path in Directory.EnumerateFiles(folder, "*.cs", SearchOption.AllDirectories)
-        where !path.Split(Path.DirectorySeparatorChar).Any(part => part is "obj" or "bin" or "Compatibility")
+        where !path.Split(Path.DirectorySeparatorChar).Any(part => part is "obj" or "bin")
         let code = Comment().Replace(File.ReadAllText(path), string.Empty)
         let home = Home().Match(code).Groups[1].Value
         where home.Length > 0

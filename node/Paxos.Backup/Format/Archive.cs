@@ -7,7 +7,7 @@ namespace Paxos.Backup.Format;
 /// The location of an archive and the files needed to access it. The files are read each time the archive is opened, so keys and
 /// credentials can be rotated while a node runs.
 /// </summary>
-public sealed partial record ArchiveAccess(
+public sealed record ArchiveAccess(
     ArchiveLocation Location, string? KeyFile = null, string? Credentials = null, string? CaFile = null)
 {
     /// <exception cref="BackupException">A file cannot be used.</exception>
@@ -25,7 +25,7 @@ public sealed partial record ArchiveAccess(
 /// An open backup archive, with one folder per history (a timeline of a cluster). Every call may throw <see cref="BackupException"/>.
 /// </summary>
 /// <param name="url">The location to show in messages.</param>
-public sealed partial class Archive(IObjectStore store, ArchiveKeys keys, string url, CancellationToken cancellationToken) : IDisposable
+public sealed class Archive(IObjectStore store, ArchiveKeys keys, string url, CancellationToken cancellationToken) : IDisposable
 {
     private readonly ObjectCodec codec = new(keys);
 

@@ -31,14 +31,9 @@ public enum CheckKind
 /// A verification record, stored as an object name. It covers the slots <paramref name="From"/> to <paramref name="To"/>, which are equal
 /// for a single backup.
 /// </summary>
-public sealed partial record CheckName(Slot From, Slot To, DateTimeOffset Date, CheckKind Kind)
+public sealed record CheckName(Slot From, Slot To, DateTimeOffset Date, CheckKind Kind)
 {
-    public bool IsGood
-    {
-        get => Kind == CheckKind.Good;
-        [Obsolete("Use Kind.")]
-        init => Kind = value ? CheckKind.Good : CheckKind.Bad;
-    }
+    public bool IsGood => Kind == CheckKind.Good;
 
     /// <summary>Whether this is the outcome of a completed verification.</summary>
     public bool IsResult => Kind is CheckKind.Good or CheckKind.Bad;

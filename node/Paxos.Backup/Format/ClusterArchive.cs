@@ -13,7 +13,7 @@ public readonly record struct DatedBatch(Slot Slot, DateTimeOffset Date, Batch B
 /// Reads and writes one history's folder in an archive: base backups, log segments and their metadata. A history is one timeline of a
 /// cluster.
 /// </summary>
-public sealed partial class ClusterArchive(Archive archive, HistoryId id)
+public sealed class ClusterArchive(Archive archive, HistoryId id)
 {
     /// <summary>The target size of a log segment or a part of a base backup. A segment's last batch may exceed it.</summary>
     public const int ObjectBytes = 8 << 20;

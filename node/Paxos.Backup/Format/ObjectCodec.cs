@@ -11,7 +11,7 @@ namespace Paxos.Backup.Format;
 /// Compresses, encrypts and checks the objects (files) of a backup archive; see docs/internals/disk-format.md. An object is a header, the
 /// Brotli-compressed content (encrypted with AES-GCM if there is a key), the GCM tag, and a checksum. Only decoding is thread-safe.
 /// </summary>
-public sealed partial class ObjectCodec(ArchiveKeys keys)
+public sealed class ObjectCodec(ArchiveKeys keys)
 {
     /// <summary>The size of an object without content.</summary>
     internal const int StoredBytesMin = HeaderBytes + TagBytes + ChecksumBytes;

@@ -10,7 +10,7 @@ namespace Paxos.Backup.Reading;
 /// <param name="Bases">The window's base backups, oldest first.</param>
 /// <param name="To">The wall-clock time of the window's last slot.</param>
 /// <param name="Gap">The slots missing between this window and later archived data; null if nothing follows.</param>
-public sealed partial record Chain(ClusterArchive Archive, IReadOnlyList<BaseName> Bases, Slot End, DateTimeOffset To, LogGap? Gap)
+public sealed record Chain(ClusterArchive Archive, IReadOnlyList<BaseName> Bases, Slot End, DateTimeOffset To, LogGap? Gap)
 {
     public DateTimeOffset From => Bases[0].Date;
 

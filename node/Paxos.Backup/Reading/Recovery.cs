@@ -18,11 +18,6 @@ internal sealed class Recovery(RestorePlan plan, WorkProgress progress, Action<s
     /// <summary>The timeline to restore from: its base backups (Bases) and log.</summary>
     private History History => plan.History;
 
-    public static string WarnOfGap(string gapText) => $"{gapText} There is no base backup after that gap yet, so later writes are missing.";
-
-    public static string WarnOfEnd(DateTimeOffset end) =>
-        $"The archive has nothing after {Moment.FormatNext(end)}: later writes, if any, are missing.";
-
     public Replay Run()
     {
         if (plan.Ambiguity is { } clockJump)
@@ -86,11 +81,11 @@ internal sealed class Recovery(RestorePlan plan, WorkProgress progress, Action<s
 
         if (replay.Gap is not null)
         {
-            warn(WarnOfGap(gapText!));
+            warn($"{gapText} There is no base backup after that gap yet, so later writes are missing.");
         }
         else if (target.At > replay.Date)
         {
-            warn(WarnOfEnd(replay.Date));
+            warn($"The archive has nothing after {Moment.FormatNext(replay.Date)}: later writes, if any, are missing.");
         }
     }
 

@@ -9,7 +9,7 @@ namespace Paxos.Backup.Reading;
 /// <summary>
 /// Loads a base backup from an archive, and replays the log after it. Every call may throw <see cref="BackupException"/>.
 /// </summary>
-public sealed partial class Replay
+public sealed class Replay
 {
     // The maximum number of segment names held in memory at once, more than a day's. Their sizes are used to report progress.
     private const int SegmentsMax = 100_000;

@@ -9,7 +9,7 @@ namespace Paxos.Backup.Reading;
 /// and log of one timeline of a cluster.
 /// </summary>
 /// <param name="Targets">Where the replay stops. There are several candidates only with an <see cref="Ambiguity"/>.</param>
-public sealed partial record RestorePlan(RestorePoint Point, History History, IReadOnlyList<RecoveryTarget> Targets)
+public sealed record RestorePlan(RestorePoint Point, History History, IReadOnlyList<RecoveryTarget> Targets)
 {
     // Even an idle cluster commits a log entry every 20 s, so a point this soon after the last write is still accepted.
     private static readonly TimeSpan IdleTimeMax = TimeSpan.FromMinutes(1);

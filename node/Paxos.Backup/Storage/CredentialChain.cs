@@ -9,7 +9,7 @@ namespace Paxos.Backup.Storage;
 /// </summary>
 internal sealed class CredentialChain(AwsSettings settings, TokenService tokens)
 {
-    public const string KeyNames = $"{AwsSettings.KeyId} and {AwsSettings.Secret}";
+    private const string KeyNames = $"{AwsSettings.KeyId} and {AwsSettings.Secret}";
 
     // Static, so that cached credentials survive reopening the archive during a short outage of their servers.
     private static readonly Lazy<AWSCredentials> Container = new(() => new GenericContainerCredentials());
@@ -27,7 +27,7 @@ internal sealed class CredentialChain(AwsSettings settings, TokenService tokens)
         return FindKeys(settings.FindVariable) ?? FindWebIdentity() ?? FindIn(settings.Shared, []) ?? FindContainer() ?? InstanceRole;
     }
 
-    public static AWSCredentials? FindKeys(Func<string, string?> find) =>
+    private static AWSCredentials? FindKeys(Func<string, string?> find) =>
         find(AwsSettings.KeyId) is { } id && (find(AwsSettings.Secret) ?? find("AWS_SECRET_KEY")) is { } secret
             ? S3Credentials.Of(id, secret, find(AwsSettings.Token))
             : null;

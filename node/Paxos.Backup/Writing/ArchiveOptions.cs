@@ -1,7 +1,7 @@
 namespace Paxos.Backup.Writing;
 
 /// <summary>The intervals and the retention period of continuous archiving.</summary>
-public sealed partial record ArchiveOptions
+public sealed record ArchiveOptions
 {
     /// <summary>The longest time between two log segment uploads while there are new writes.</summary>
     public TimeSpan Interval { get; init; } = TimeSpan.FromSeconds(10);

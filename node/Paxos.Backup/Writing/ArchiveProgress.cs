@@ -7,7 +7,7 @@ namespace Paxos.Backup.Writing;
 /// An immutable snapshot of an archiver's state and counters, which any thread may read. The uploader is the one learner elected to write
 /// to the backup archive.
 /// </summary>
-public sealed partial record ArchiveProgress
+public sealed record ArchiveProgress
 {
     /// <summary>The archiving state that learners share through the log, updated with what this learner has done or seen since.</summary>
     public ArchiveRecord Record { get; init; } = new();
@@ -16,16 +16,7 @@ public sealed partial record ArchiveProgress
     public bool IsKnown { get; init; }
 
     /// <summary>The newest base backup and the end of the archived log; null until <see cref="IsKnown"/>.</summary>
-    public ArchiveTail? Tail
-    {
-        get => IsKnown ? Record.Tail : null;
-        [Obsolete("Use Record and IsKnown.")]
-        init
-        {
-            IsKnown = value is not null;
-            Record = Record with { Tail = value ?? ArchiveTail.Empty };
-        }
-    }
+    public ArchiveTail? Tail => IsKnown ? Record.Tail : null;
 
     /// <summary>The finished base backups without known damage, oldest first. Only the uploader knows them.</summary>
     public IReadOnlyList<BaseName> Bases { get; init; } = [];
@@ -46,9 +37,6 @@ public sealed partial record ArchiveProgress
 
     /// <summary>How many gaps in the recovery window this learner has found or caused.</summary>
     public int GapCount { get; init; }
-
-    /// <summary>The slots that this learner last skipped, because its log no longer had them.</summary>
-    internal SlotRange? LastGap { get; init; }
 }
 
 /// <summary>Why calls to the archive fail, and since when they do.</summary>

@@ -10,7 +10,7 @@ namespace Paxos.Backup.Writing;
 /// <param name="Hash">The running hash of the log at that slot.</param>
 /// <param name="Date">The wall-clock time of that slot.</param>
 /// <param name="LogBytes">The size of the log since the base backup.</param>
-public sealed partial record ArchiveTail(BaseName? Base, Slot Start, Slot End, ChainHash Hash, DateTimeOffset Date, long LogBytes)
+public sealed record ArchiveTail(BaseName? Base, Slot Start, Slot End, ChainHash Hash, DateTimeOffset Date, long LogBytes)
 {
     public static ArchiveTail Empty { get; } = new(null, Slot.None, Slot.None, ChainHash.Empty, DateTimeOffset.UnixEpoch, 0);
 

@@ -7,7 +7,7 @@ using Paxos.Protocol.Store;
 namespace Paxos.Backup.Writing;
 
 /// <summary>The archiver's access to its learner's log and snapshots. Called on the archiver's thread.</summary>
-public partial interface ILearnerDisk
+public interface ILearnerDisk
 {
     /// <summary>
     /// Reads consecutive batches, up to about <paramref name="bytesMax"/>. Returns an empty list if they are not on disk yet, and null if
@@ -53,7 +53,7 @@ public interface IOpenSnapshot : IDisposable
 /// <summary>The state of a learner after one of its ticks.</summary>
 /// <param name="Snapshot">The slot of the newest durable snapshot.</param>
 /// <param name="StoreBytes">0 if the store was never written. It may then still be restored, which the log cannot replay.</param>
-public sealed partial record LearnerPosition(string Name, ulong ClusterId, Slot AppliedTo, ChainHash Hash, Slot Snapshot, long StoreBytes)
+public sealed record LearnerPosition(string Name, ulong ClusterId, Slot AppliedTo, ChainHash Hash, Slot Snapshot, long StoreBytes)
 {
     /// <summary>The last slot that needs archiving. The archivers' own coordination entries do not count.</summary>
     public required Slot ChangedAt { get; init; }

@@ -63,7 +63,7 @@ public sealed class Retention(Archiver archiver, Func<Archive> open, ArchiveOpti
     public void Dispose() => deletionPass?.Dispose();
 
     // Manifests go first, so that no base backup is ever listed without its parts.
-    internal static IEnumerable<string> ListBefore(ClusterArchive history, Slot oldestKept, int clockJumpsKept)
+    private static IEnumerable<string> ListBefore(ClusterArchive history, Slot oldestKept, int clockJumpsKept)
     {
         var paths = history.ListBases().Where(name => name.Slot < oldestKept).Select(history.PathOf)
             .Concat(history.ListPartPaths(slot => slot < oldestKept))

@@ -252,9 +252,9 @@ internal sealed class Uploader(ArchiveContext context, LogUpload log, BaseBackup
         isTailProven = true;
         if (before.End > Slot.None)
         {
-            context.Progress = context.Progress with { LastGap = new SlotRange(before.End.Next, context.Tail.End) };
+            var gap = new SlotRange(before.End.Next, context.Tail.End);
             context.ReportGap(
-                $"The archive lacks the slots {context.Progress.LastGap}, and no learner could upload them. "
+                $"The archive lacks the slots {gap}, and no learner could upload them. "
                 + "Points in time within that gap cannot be restored. A new recovery window begins.");
         }
 

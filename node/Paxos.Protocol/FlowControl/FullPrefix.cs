@@ -6,7 +6,7 @@ namespace Paxos.Protocol.FlowControl;
 /// Tracks a prefix whose quota refused a write from this node, until it has free space again. Usage alone does not show whether a prefix is
 /// full, because that depends on the size of the writes.
 /// </summary>
-public sealed partial class FullPrefix
+public sealed class FullPrefix
 {
     // One oversized write must not mark a nearly empty prefix forever.
     private static readonly TimeSpan RefusalLifetime = TimeSpan.FromMinutes(1);

@@ -55,7 +55,7 @@ public abstract class RequestReservation(RequestClass requestClass)
 /// number of heavy callers leave some memory for a light one (rule S5 in protocol.md).
 /// </remarks>
 /// <param name="streamsMax">The streams that one connection may open.</param>
-public sealed partial class RequestMemory(long bytesMax, int streamsMax)
+public sealed class RequestMemory(long bytesMax, int streamsMax)
 {
     /// <summary>
     /// The request size that is always admitted: once per connection, and <see cref="ReservedCalls"/> times per urgent class.

@@ -51,13 +51,10 @@ public sealed record StoreCapacity(SizeLimit? Memory, SizeLimit? Disk, int Clien
 }
 
 /// <summary>The result of a size check of the store.</summary>
-/// <param name="ApartBytes">Sets <see cref="SeparatedBytes"/>. Callers may name the parameter, so it keeps its released name.</param>
+/// <param name="SeparatedBytes">The part of <paramref name="Bytes"/> that is in value files.</param>
 /// <param name="HasAlarm">Whether the alarm NOSPACE is active.</param>
-public readonly partial record struct StoreSize(long Bytes, long ApartBytes = 0, bool HasAlarm = false)
+public readonly record struct StoreSize(long Bytes, long SeparatedBytes = 0, bool HasAlarm = false)
 {
-    /// <summary>The part of <see cref="Bytes"/> that is in value files.</summary>
-    public long SeparatedBytes { get; init; } = ApartBytes;
-
     /// <summary>The part that takes memory.</summary>
     public long IndexBytes => Bytes - SeparatedBytes;
 }

@@ -9,7 +9,7 @@ namespace Paxos.Protocol.Proposing;
 /// usual hold a snapshot (<see cref="ProtocolOptions.TrimsWithFewerCopiesWhenFull"/>). Disk states come from gossip, which may be wrong. So
 /// gossip only triggers that mode, and is never used as evidence that a snapshot exists (rule T1 in protocol.md).
 /// </summary>
-public static partial class DiskShortage
+public static class DiskShortage
 {
     /// <summary>Whether some disks are nearly full, and the other live acceptors are too few for a phase-2 quorum.</summary>
     internal static bool EndangersQuorum(Membership membership, Configuration configuration)

@@ -9,7 +9,7 @@ namespace Paxos.Protocol.Replicating;
 /// A client node's part in replicating another cluster; see replica.md. The host runs all <see cref="Routines"/> side by side, one call of
 /// each at a time, and gives one input at a time.
 /// </summary>
-public sealed partial class Feeder
+public sealed class Feeder
 {
     internal const string CertificateAdvice = "serves nobody, because it shows its source a certificate, and has neither users nor "
         + "client-cert-auth: require certificates on its client ports, or enable authentication at the source";

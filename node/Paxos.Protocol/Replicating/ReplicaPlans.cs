@@ -42,7 +42,7 @@ public sealed record ReplicaPlan(ReplicaOperation? Command, string Blocker = "")
 }
 
 /// <summary>Decides on fences and new copies. The store checks each command again against its state.</summary>
-public static partial class ReplicaPlans
+public static class ReplicaPlans
 {
     /// <summary>What a forced promotion adds to the revision if the clock gives no higher one.</summary>
     public const long Bump = RevisionJump.Fixed;

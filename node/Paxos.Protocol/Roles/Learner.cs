@@ -13,7 +13,7 @@ namespace Paxos.Protocol.Roles;
 /// Its disk only saves time: what is missing there is fetched again. This class dispatches messages and ticks to the components in
 /// <see cref="Learning"/>.
 /// </summary>
-public sealed partial class Learner : AdoptingNode
+public sealed class Learner : AdoptingNode
 {
     private readonly AppliedState state;
 

@@ -5,7 +5,7 @@ namespace Paxos.Protocol.Scheduling;
 /// window grows while latency is near its minimum and shrinks otherwise, so it adapts to slow disks and long distances.
 /// </summary>
 /// <param name="fastest">The minimum recent latency, shared by all windows.</param>
-public sealed partial class InFlightWindow(FastestAnswer fastest)
+public sealed class InFlightWindow(FastestAnswer fastest)
 {
     /// <summary>The smallest window: enough for about 300 small requests, which fill the batches of a small machine.</summary>
     public const long BytesMin = 128 << 10;

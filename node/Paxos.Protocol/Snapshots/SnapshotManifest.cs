@@ -7,7 +7,7 @@ namespace Paxos.Protocol.Snapshots;
 /// Describes a snapshot, with the hash of each of its chunks. With the manifest, a learner can fetch chunks from any source in any order,
 /// and verify each of them.
 /// </summary>
-public sealed partial class SnapshotManifest
+public sealed class SnapshotManifest
 {
     /// <summary>The format until a feature needs a later one.</summary>
     public const uint OldestFormat = 2;

@@ -46,10 +46,6 @@ public enum CallerKind
 
     /// <summary>It is the client node itself.</summary>
     Node = 3,
-
-    /// <inheritdoc cref="Name"/>
-    [Obsolete("Use Name.")]
-    Certificate = Name,
 }
 
 /// <summary>An operation on users and roles. It does not raise the store's revision, and returns <see cref="AccessResult"/>.</summary>

@@ -121,7 +121,7 @@ public sealed record HashResult(long Revision, long HashRevision, long CompactRe
 /// <param name="Keys">The number of keys.</param>
 /// <param name="Bytes">The approximate memory of all versions.</param>
 /// <param name="Alarms">The active alarms.</param>
-public sealed partial record StatisticsResult(long Revision, long CompactRevision, long Keys, long Bytes, IReadOnlyList<Alarm> Alarms)
+public sealed record StatisticsResult(long Revision, long CompactRevision, long Keys, long Bytes, IReadOnlyList<Alarm> Alarms)
     : OperationResult
 {
     /// <summary>The part of <see cref="Bytes"/> that learners keep in value files, and that takes no memory.</summary>

@@ -4,7 +4,7 @@ namespace Paxos.Protocol.Store;
 /// A learner's settings for key-value separation, which stores large values apart from the keys, in value files. They may differ between
 /// learners.
 /// </summary>
-public sealed partial record ValueLimits
+public sealed record ValueLimits
 {
     /// <summary>The default of <see cref="SeparationThresholdBytes"/>. Below it, a snapshot that includes all values is cheap.</summary>
     public const long SeparationThresholdBytesDefault = 32 << 20;

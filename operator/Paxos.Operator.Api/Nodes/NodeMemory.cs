@@ -6,7 +6,7 @@ namespace Paxos.Operator.Api.Nodes;
 /// Computes how large a store fits the memory limit of a learner (a node that holds the store in memory), to warn of a limit that is too
 /// low for the quota. It repeats the node's own formula, and a test compares the two.
 /// </summary>
-public static partial class NodeMemory
+public static class NodeMemory
 {
     /// <summary>The text in a termination message that identifies an out-of-memory exit.</summary>
     public const string LastWords = "Out of memory";

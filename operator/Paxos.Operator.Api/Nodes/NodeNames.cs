@@ -10,7 +10,7 @@ namespace Paxos.Operator.Api.Nodes;
 /// store and serve reads, and client nodes serve etcd's API. In the Separate layout each node has one role. In the Combined layout each has
 /// all four, like an etcd member, and is named as an acceptor.
 /// </summary>
-public static partial class NodeNames
+public static class NodeNames
 {
     public const string Proposer = "proposer";
 

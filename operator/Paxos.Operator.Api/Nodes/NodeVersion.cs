@@ -8,7 +8,7 @@ namespace Paxos.Operator.Api.Nodes;
 /// Compares <c>spec.version</c> with the first version that supports a feature; each field is such a version, from
 /// <see cref="FeatureVersions"/>. A node refuses to start with an unknown setting, so older nodes must not receive newer settings.
 /// </summary>
-public static partial class NodeVersion
+public static class NodeVersion
 {
     /// <summary>The listen address <c>::</c> also works on hosts without IPv6.</summary>
     public static readonly string AnyAddress = FeatureVersions.AnyAddress.ToString();

@@ -4,7 +4,7 @@ namespace Paxos.Operator.Api.Quotas;
 
 /// <summary>One step in reconciling a cluster's prefix quotas with <c>spec.quotas</c>.</summary>
 /// <param name="LimitBytes">0 removes the quota.</param>
-public sealed partial record QuotaChange(string Prefix, long LimitBytes)
+public sealed record QuotaChange(string Prefix, long LimitBytes)
 {
     /// <summary>What it does, for events and messages.</summary>
     public string Text => LimitBytes == 0 ? $"remove the quota of {Prefix}" : $"set the quota of {Prefix} to {LimitBytes} bytes";

@@ -15,7 +15,7 @@ namespace Paxos.Operator.Planning.Observing;
 /// acceptors vote and store the log, one of the proposers is the leader, learners apply the log to the key-value store, and client nodes
 /// serve the etcd API.
 /// </remarks>
-public sealed partial class ClusterView
+public sealed class ClusterView
 {
     public ClusterView(PaxosCluster cluster, ObservedState observed, DateTimeOffset now)
     {

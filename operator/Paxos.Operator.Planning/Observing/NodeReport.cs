@@ -121,14 +121,12 @@ public sealed partial record NodeReport
     /// <param name="DiskState">Blank (empty), Recorded (has an id, but does not vote yet) or Active (votes).</param>
     /// <param name="TrimmedTo">The last slot whose votes it has trimmed.</param>
     /// <param name="DiskFullInSeconds">The estimated time until its disk is full; set only while log trimming is blocked.</param>
-    [method: JsonConstructor]
-    public sealed partial record AcceptorReport(string DiskId, string DiskState, long TrimmedTo, long? DiskFullInSeconds = null);
+    public sealed record AcceptorReport(string DiskId, string DiskState, long TrimmedTo, long? DiskFullInSeconds = null);
 
     /// <param name="AppliedTo">The last slot that it applied.</param>
     /// <param name="SnapshotSlot">The last slot in its newest durable snapshot.</param>
     /// <param name="Quotas">Null before version 0.5.0.</param>
-    [method: JsonConstructor]
-    public sealed partial record LearnerReport(string DiskId, long AppliedTo, long SnapshotSlot, QuotaCounts? Quotas = null)
+    public sealed record LearnerReport(string DiskId, long AppliedTo, long SnapshotSlot, QuotaCounts? Quotas = null)
     {
         public long Revision { get; init; }
 

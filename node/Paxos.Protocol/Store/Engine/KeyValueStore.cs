@@ -13,7 +13,7 @@ namespace Paxos.Protocol.Store.Engine;
 /// learner.
 /// </summary>
 /// <remarks>One thread writes. Others read <see cref="Snapshot"/>.</remarks>
-public sealed partial class KeyValueStore
+public sealed class KeyValueStore
 {
     /// <summary>The revision of an empty store, as in etcd; the first write gets 2.</summary>
     public const long FirstRevision = 1;
