@@ -4,6 +4,7 @@ using Paxos.Linearizability.Models;
 using Paxos.Protocol;
 using Paxos.Protocol.Store;
 using Paxos.Protocol.Store.Engine;
+using Paxos.Testing.Store;
 
 namespace Paxos.Linearizability;
 

@@ -1,4 +1,4 @@
-using Paxos.Node.Disk.Segments;
+using Paxos.Disk.Segments;
 
 namespace Paxos.Parsers.Tests;
 

@@ -13,6 +13,7 @@ using Paxos.Protocol.Log;
 using Paxos.Protocol.Messages;
 using Paxos.Protocol.Store;
 using Paxos.Protocol.Store.Codecs;
+using Paxos.Testing.Disks;
 
 namespace Paxos.Parsers.Tests;
 
@@ -67,7 +68,7 @@ public sealed class RoundTripTests
     [Fact]
     public void A_journal_gives_back_its_records() => Seeded.ForAll(Gen.Int[0, 5_000].Array[1, 3].Array[0, 12], count: 60, groups =>
     {
-        var disk = new CrashableDisk();
+        var disk = new BlockDisk();
         var written = new List<byte[]>();
         using (var journal = JournalBench.Open(disk).Journal)
         {

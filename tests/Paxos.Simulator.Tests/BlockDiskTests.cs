@@ -1,8 +1,9 @@
-using Paxos.Node.Disk;
-using Paxos.Node.Disk.Journals;
-using Paxos.Node.Disk.Segments;
+using Paxos.Disk;
+using Paxos.Disk.Journals;
+using Paxos.Disk.Segments;
 using Paxos.Protocol;
 using Paxos.Simulator.Disks;
+using Paxos.Testing.Disks;
 
 namespace Paxos.Simulator.Tests;
 

@@ -1,4 +1,3 @@
-using Paxos.Linearizability.Models;
 using Paxos.Protocol;
 using Paxos.Protocol.Encoding;
 using Paxos.Protocol.Store;
@@ -6,6 +5,7 @@ using Paxos.Protocol.Store.Codecs;
 using Paxos.Protocol.Store.Engine;
 using Paxos.Simulator.Applications;
 using Paxos.Simulator.Checkers;
+using Paxos.Testing.Store;
 using static Paxos.Testing.Roles.RoleFixture;
 
 namespace Paxos.Simulator.Tests;

@@ -1,10 +1,11 @@
-using Paxos.Node.Disk;
-using Paxos.Node.Disk.Segments;
-using Paxos.Node.Disk.Storage;
+using Paxos.Disk;
+using Paxos.Disk.Segments;
+using Paxos.Disk.Storage;
 using Paxos.Protocol;
 using Paxos.Protocol.Log;
 using Paxos.Protocol.Messages;
 using Paxos.Simulator.Disks;
+using Paxos.Testing.Disks;
 
 namespace Paxos.Simulator;
 

@@ -1,4 +1,4 @@
-using Paxos.Node.Disk;
+using Paxos.Disk;
 using Paxos.Protocol;
 using Paxos.Protocol.Gossip;
 using Paxos.Protocol.Gossip.Swim;
@@ -7,7 +7,7 @@ using Paxos.Protocol.Log;
 using Paxos.Protocol.Messages;
 using Paxos.Protocol.Nodes;
 using Paxos.Protocol.Timing;
-using Paxos.Simulator.Disks;
+using Paxos.Testing.Disks;
 
 namespace Paxos.Simulator;
 

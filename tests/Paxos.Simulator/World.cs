@@ -1,3 +1,4 @@
+using Paxos.Disk;
 using Paxos.Protocol;
 using Paxos.Protocol.Messages;
 using Paxos.Protocol.Roles;
@@ -236,7 +237,7 @@ internal sealed class World
     /// <exception cref="ViolationException">The disk is only full, which must keep no acceptor from starting.</exception>
     public void NotStarted(SimulatedProcess process, Exception failure)
     {
-        var isFull = failure is Paxos.Node.Disk.DiskException { Cause: Paxos.Node.Disk.DiskErrorCause.Space };
+        var isFull = failure is DiskException { Cause: DiskErrorCause.Space };
         if (isFull && process.Plan.Has(Role.Acceptor) && process.DiskOf(Role.Acceptor).DurableState is not null)
         {
             throw new ViolationException("recovery", $"{process.Name} cannot start on a full disk: {failure.Message}");

@@ -1,6 +1,6 @@
 using Paxos.Api.Files;
+using Paxos.Disk;
 using Paxos.Node.Backup.Restore;
-using Paxos.Node.Disk;
 using Paxos.Node.EventLoop;
 using Paxos.Node.Network.Peers;
 using Paxos.Node.Settings;

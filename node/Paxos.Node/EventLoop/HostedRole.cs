@@ -1,4 +1,4 @@
-using Paxos.Node.Disk;
+using Paxos.Disk;
 using Paxos.Node.Disk.Threads;
 using Paxos.Protocol;
 using Paxos.Protocol.Messages;

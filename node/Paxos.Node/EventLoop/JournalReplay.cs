@@ -1,4 +1,4 @@
-using Paxos.Node.Disk.Storage;
+using Paxos.Disk.Storage;
 using Paxos.Protocol.Log;
 using Paxos.Protocol.Messages;
 using Paxos.Protocol.Nodes;

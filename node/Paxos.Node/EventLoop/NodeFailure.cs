@@ -1,4 +1,4 @@
-using Paxos.Node.Disk;
+using Paxos.Disk;
 using Paxos.Node.Disk.Linux;
 using Paxos.Node.Settings;
 using Paxos.Node.Telemetry.Logging;

@@ -1,5 +1,5 @@
+using Paxos.Disk.Segments;
 using Paxos.Node.Disk.Linux;
-using Paxos.Node.Disk.Segments;
 using Paxos.Protocol.Roles;
 
 namespace Paxos.Node.FlowControl;

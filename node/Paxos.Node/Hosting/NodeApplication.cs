@@ -1,12 +1,12 @@
 using System.Net.Sockets;
 using Paxos.Api;
 using Paxos.Api.Threading;
+using Paxos.Disk;
 using Paxos.Node.Backup;
 using Paxos.Node.Backup.Restore;
 using Paxos.Node.ClientApi;
 using Paxos.Node.ClientApi.Guarding;
 using Paxos.Node.Clustering;
-using Paxos.Node.Disk;
 using Paxos.Node.Disk.Linux;
 using Paxos.Node.EventLoop;
 using Paxos.Node.FlowControl;

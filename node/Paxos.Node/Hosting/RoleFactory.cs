@@ -1,7 +1,7 @@
-using Paxos.Node.Disk;
+using Paxos.Disk;
+using Paxos.Disk.Segments;
+using Paxos.Disk.Storage;
 using Paxos.Node.Disk.Linux;
-using Paxos.Node.Disk.Segments;
-using Paxos.Node.Disk.Storage;
 using Paxos.Node.Disk.Threads;
 using Paxos.Node.EventLoop;
 using Paxos.Node.Settings;

@@ -1,9 +1,9 @@
 using System.Net;
 using System.Net.Sockets;
+using Paxos.Disk;
+using Paxos.Disk.Storage;
 using Paxos.Node.Backup.Restore;
-using Paxos.Node.Disk;
 using Paxos.Node.Disk.Linux;
-using Paxos.Node.Disk.Storage;
 using Paxos.Node.Settings;
 
 namespace Paxos.Node.Hosting;

@@ -1,5 +1,5 @@
 using System.Text.RegularExpressions;
-using Paxos.Node.Disk;
+using Paxos.Disk;
 using Paxos.Node.Disk.Linux;
 using Paxos.Node.Settings;
 

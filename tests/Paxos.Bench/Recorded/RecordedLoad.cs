@@ -1,9 +1,9 @@
 using System.Runtime.InteropServices;
 using Paxos.Cli.Failures;
 using Paxos.Cli.Security;
-using Paxos.Linearizability.Models;
 using Paxos.Processes.Load;
 using Paxos.Protocol.Store;
+using Paxos.Testing.Store;
 
 namespace Paxos.Bench.Recorded;
 

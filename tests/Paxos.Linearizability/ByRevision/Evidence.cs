@@ -1,6 +1,7 @@
 using System.Runtime.InteropServices;
 using Paxos.Linearizability.Models;
 using Paxos.Protocol.Store;
+using Paxos.Testing.Store;
 
 namespace Paxos.Linearizability.ByRevision;
 

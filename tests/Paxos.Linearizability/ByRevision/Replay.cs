@@ -1,6 +1,7 @@
 using Paxos.Linearizability.Models;
 using Paxos.Linearizability.Text;
 using Paxos.Protocol.Store;
+using Paxos.Testing.Store;
 
 namespace Paxos.Linearizability.ByRevision;
 

@@ -3,6 +3,7 @@ using Paxos.Linearizability.Models;
 using Paxos.Protocol.Encoding;
 using Paxos.Protocol.Store;
 using Paxos.Protocol.Store.Codecs;
+using Paxos.Testing.Store;
 
 namespace Paxos.Linearizability.ByRevision;
 

@@ -1,4 +1,5 @@
 using Paxos.Protocol.Store;
+using Paxos.Testing.Store;
 
 namespace Paxos.Linearizability.Models;
 

@@ -2,6 +2,7 @@ using System.Globalization;
 using System.Text;
 using Paxos.Linearizability.Models;
 using Paxos.Protocol.Store;
+using Paxos.Testing.Store;
 
 namespace Paxos.Linearizability.Text;
 

@@ -23,14 +23,14 @@ public sealed partial class ReplayTests : IDisposable
     public void Any_of_200_revisions_of_a_random_history_is_restored_as_the_model_had_it()
     {
         var prng = new Prng(34);
-        var model = new NaiveStore();
+        var model = new ModelStore();
         var time = 1L;
         var users = new List<string>();
         var any = new AnyOperation(prng, model);
         var expected = new Dictionary<long, string>();
         using var archiver = learner.NewArchiver(() => objects.Open());
         learner.Do(0, Put("k", "first"));
-        model.Apply(Put("k", "first"));
+        model.Execute(Put("k", "first"));
         learner.Drain(archiver);
         for (var slot = 0; slot < 500; slot++)
         {
@@ -43,9 +43,9 @@ public sealed partial class ReplayTests : IDisposable
                 before = model.Revision;
                 batch.Add(prng.Chance(0.01) ? new AddUserOperation($"user{users.Count:D3}", Bytes("hash")) : any.Next());
                 users.AddRange(batch[^1] is AddUserOperation added ? [added.Name] : []);
-                if (batch[^1] is not AccessOperation && model.Apply(batch[^1]) is not null && model.Revision > before)
+                if (batch[^1] is not AccessOperation && model.Execute(batch[^1]) is not null && model.Revision > before)
                 {
-                    expected[model.Revision] = Describe(model.Apply(Everything), model.Leases, users);
+                    expected[model.Revision] = Describe(Line(model.Execute(Everything)), model.Leases, users);
                 }
             }
 

@@ -2,13 +2,15 @@ using System.Collections.Concurrent;
 using Google.Protobuf;
 using Grpc.Core;
 using Paxos.Node.Protos;
+using Paxos.Testing.Store;
+using Core = Paxos.Protocol.Store;
 
 namespace Paxos.Node.Tests.Cli;
 
 /// <summary>The key space behind a <see cref="FakeClientNode"/>, and its injected faults.</summary>
 public sealed class FakeStore
 {
-    private readonly SortedDictionary<string, KeyValue> pairs = new(StringComparer.Ordinal);
+    private readonly ModelStore model = new();
     private readonly ConcurrentQueue<Func<ServerCallContext, Task>> faults = new();
 
     public FakeAcceptors Acceptors { get; } = new();
@@ -19,7 +21,7 @@ public sealed class FakeStore
     public int PageSize { get; set; } = 1000;
 
     /// <summary>As etcd has it: an empty store is at revision 1.</summary>
-    public long Revision { get; private set; } = 1;
+    public long Revision => model.Revision;
 
     /// <summary>What the node says of the whole cluster; null as older nodes have it.</summary>
     public ServiceHealth? Service { get; set; }
@@ -47,68 +49,42 @@ public sealed class FakeStore
         }
     }
 
-    public KeyValue? Find(string key)
-    {
-        lock (pairs)
-        {
-            return pairs.GetValueOrDefault(key);
-        }
-    }
+    public KeyValue? Find(string key) => Range(new RangeRequest { Key = ByteString.CopyFromUtf8(key) }).Kvs.SingleOrDefault();
 
     public WriteResponse Put(ByteString? key, ByteString value)
     {
-        lock (pairs)
-        {
-            Revision++;
-            key ??= ByteString.CopyFromUtf8($"values/{Revision:D20}");
-            var before = pairs.GetValueOrDefault(Text(key));
-            pairs[Text(key)] = new KeyValue
-            {
-                Key = key,
-                Value = value,
-                CreateRevision = before?.CreateRevision ?? Revision,
-                ModRevision = Revision,
-                Version = (before?.Version ?? 0) + 1,
-            };
-            return new WriteResponse { Revision = Revision, Key = key };
-        }
+        var written = Execute<Core.WrittenResult>(
+            key is null ? new Core.AppendOperation(value.Memory) : new Core.PutOperation(key.Memory, value.Memory));
+        return new WriteResponse { Revision = written.Revision, Key = ByteString.CopyFrom(written.Key.Span) };
     }
 
     public DeleteRangeResponse Delete(DeleteRangeRequest request)
     {
-        lock (pairs)
-        {
-            var doomed = pairs.Keys.Where(key => InRange(key, request.Key, request.RangeEnd)).ToArray();
-            Array.ForEach(doomed, key => pairs.Remove(key));
-            Revision += doomed.Length > 0 ? 1 : 0;
-            return new DeleteRangeResponse { Revision = Revision, Deleted = doomed.Length };
-        }
+        var deleted = Execute<Core.DeletedResult>(new Core.DeleteRangeOperation(request.Key.Memory, request.RangeEnd.Memory));
+        return new DeleteRangeResponse { Revision = deleted.Revision, Deleted = deleted.Deleted };
     }
 
     public RangeResponse Range(RangeRequest request)
     {
-        lock (pairs)
+        var page = Execute<Core.RangeResult>(new Core.RangeOperation(
+            request.Key.Memory, request.RangeEnd.Memory, PageSize, Math.Min(request.Revision, Revision), request.MinModRevision));
+        var response = new RangeResponse { Revision = page.Revision, Count = page.Count, More = page.More };
+        response.Kvs.AddRange(page.KeyValues.Select(pair => new KeyValue
         {
-            var found = pairs
-                .Where(pair => InRange(pair.Key, request.Key, request.RangeEnd))
-                .Select(pair => pair.Value)
-                .Where(pair => pair.ModRevision >= request.MinModRevision)
-                .Where(pair => request.Revision <= 0 || pair.ModRevision <= request.Revision)
-                .ToArray();
-            var more = found.Length > PageSize;
-            var response = new RangeResponse { Revision = Revision, Count = found.Length, More = more };
-            response.Kvs.AddRange(found.Take(PageSize));
-            return response;
-        }
+            Key = ByteString.CopyFrom(pair.Key.Span),
+            Value = ByteString.CopyFrom(pair.Value.Span),
+            CreateRevision = pair.CreateRevision,
+            ModRevision = pair.ModRevision,
+            Version = pair.Version,
+        }));
+        return response;
     }
 
-    // Latin-1 keeps each byte as one character, so that ordinal order is the order of bytes.
-    private static string Text(ByteString bytes) => System.Text.Encoding.Latin1.GetString(bytes.Span);
-
-    private static bool InRange(string key, ByteString from, ByteString end)
+    private TResult Execute<TResult>(Core.Operation operation)
     {
-        var low = string.CompareOrdinal(key, Text(from));
-        return end.Length == 0 ? low == 0
-            : low >= 0 && (Text(end) == "\0" || string.CompareOrdinal(key, Text(end)) < 0);
+        lock (model)
+        {
+            return Assert.IsType<TResult>(model.Execute(operation));
+        }
     }
 }

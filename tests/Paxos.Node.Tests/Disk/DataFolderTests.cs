@@ -1,5 +1,5 @@
 using System.Runtime.Versioning;
-using Paxos.Node.Disk;
+using Paxos.Disk;
 using Paxos.Node.Disk.Linux;
 
 namespace Paxos.Node.Tests.Disk;

@@ -1,7 +1,8 @@
-using Paxos.Node.Disk;
-using Paxos.Node.Disk.Journals;
-using Paxos.Node.Disk.Storage;
+using Paxos.Disk;
+using Paxos.Disk.Journals;
+using Paxos.Disk.Storage;
 using Paxos.Protocol.Log;
+using Paxos.Testing.Disks;
 
 namespace Paxos.Node.Tests.Disk;
 
@@ -41,20 +42,19 @@ public sealed class DiskErrorTests
     [MemberData(nameof(PassingErrors))]
     public void A_journal_without_space_continues_and_reports_it_until_there_is_some(string call, int errno)
     {
-        var disk = new CrashableDisk();
-        var faulty = new FaultyDisk(disk);
-        using var journal = JournalBench.Open(faulty).Journal;
+        var disk = new BlockDisk();
+        using var journal = JournalBench.Open(disk).Journal;
         var written = new List<(int Number, int Length)>();
         Write(journal, written, count: 2);
 
-        faulty.Fault = (call, (Errno)errno);
+        disk.Fault = (call, (Errno)errno);
         Write(journal, written, count: 12);
 
-        Assert.Equal(call != "unlink", faulty.Failed.Count > 0);
+        Assert.Equal(call != "unlink", disk.Failed.Count > 0);
         Assert.Equal(call != "unlink", journal.SpaceError is not null);
         JournalBench.Open(disk.AfterKill()).AssertRecords([.. written]);
 
-        faulty.Fault = null;
+        disk.Fault = null;
         var before = written.Count;
         for (var step = 0; step < 20 && journal.SpaceError is not null; step++)
         {
@@ -71,18 +71,17 @@ public sealed class DiskErrorTests
     [MemberData(nameof(EndingErrors))]
     public void Any_other_error_stops_the_journal_with_the_call_that_failed(string call, int errno)
     {
-        var disk = new CrashableDisk();
-        var faulty = new FaultyDisk(disk);
-        using var journal = JournalBench.Open(faulty).Journal;
+        var disk = new BlockDisk();
+        using var journal = JournalBench.Open(disk).Journal;
         var written = new List<(int Number, int Length)>();
         Write(journal, written, count: 2);
-        faulty.Fault = (call, (Errno)errno);
-        faulty.IsAbout = name => name != "preparing" || !Injected(call, errno).IsTransient;
+        disk.Fault = (call, (Errno)errno);
+        disk.IsAbout = name => name != "preparing" || !Injected(call, errno).IsTransient;
 
         var failure = Assert.Throws<DiskException>(() => Write(journal, written, count: 12));
 
         Assert.Equal((call, (Errno)errno), (failure.Operation, failure.Errno));
-        Assert.Single(faulty.Failed);
+        Assert.Single(disk.Failed);
         var found = JournalBench.Open(disk.AfterKill()).Records;
         Assert.Equal(written.Select(one => JournalBench.Record(one.Number, one.Length).ToArray()), found.Take(written.Count));
     }
@@ -93,12 +92,12 @@ public sealed class DiskErrorTests
     {
         foreach (var lengths in new int[][] { [], [100], [Large, Large, Large, Large] })
         {
-            var disk = lengths.Length == 0 ? new CrashableDisk() : JournalBench.Written(lengths);
+            var disk = lengths.Length == 0 ? new BlockDisk() : JournalBench.Written(lengths);
             for (var start = 0; start < 2; start++)
             {
                 disk = disk.AfterKill();
-                var faulty = new FaultyDisk(disk) { Fault = (call, (Errno)errno) };
-                if (Record.Exception(() => JournalBench.Open(faulty).Journal.Dispose()) is { } thrown)
+                disk.Fault = (call, (Errno)errno);
+                if (Record.Exception(() => JournalBench.Open(disk).Journal.Dispose()) is { } thrown)
                 {
                     var failure = Assert.IsType<DiskException>(thrown);
                     Assert.Equal((call, (Errno)errno), (failure.Operation, failure.Errno));
@@ -113,15 +112,15 @@ public sealed class DiskErrorTests
     [MemberData(nameof(PassingErrors))]
     public void A_snapshot_without_space_is_given_up_and_gives_its_space_back(string call, int errno)
     {
-        var disk = new CrashableDisk();
-        var faulty = new FaultyDisk(disk) { Fault = (call, (Errno)errno) };
-        using var folder = new SnapshotFolder(faulty, kept: 2);
+        var disk = new BlockDisk();
+        disk.Fault = (call, (Errno)errno);
+        using var folder = new SnapshotFolder(disk, kept: 2);
 
         var thrown = Record.Exception(() => SnapshotFolderTests.Write(folder, 100));
         folder.Abort();
 
         Assert.Equal(call is "open" or "pwrite" or "rename", thrown is DiskException { IsTransient: true });
-        faulty.Fault = null;
+        disk.Fault = null;
         SnapshotFolderTests.Write(folder, 200);
         Assert.DoesNotContain("snapshot.new", disk.List());
         Assert.Contains(SnapshotFile.NameOf(new Slot(200)), disk.List());
@@ -133,17 +132,16 @@ public sealed class DiskErrorTests
     {
         for (var failing = 0; failing < SuperblockFile.Copies; failing++)
         {
-            var disk = new CrashableDisk();
-            var faulty = new FaultyDisk(disk);
-            var file = new SuperblockFile(faulty);
+            var disk = new BlockDisk();
+            var file = new SuperblockFile(disk);
             file.Create(SuperblockFileTests.Sample(1));
             var writes = 0;
-            faulty.IsAbout = _ => writes++ / 2 >= failing; // Asked twice for each write.
-            faulty.Fault = ("pwrite", Errno.ENOSPC);
+            disk.IsAbout = _ => writes++ >= failing;
+            disk.Fault = ("pwrite", Errno.ENOSPC);
             Assert.Throws<DiskException>(() => file.Write(SuperblockFileTests.Sample(2)));
             Assert.InRange(ReadOpenCount(disk.AfterKill()), 1UL, 2UL);
 
-            faulty.Fault = null;
+            disk.Fault = null;
             disk.BeforeChange = (_, _) => Assert.InRange(
                 ReadOpenCount(disk.AfterPowerLoss(block => block % 2 * Blocks.Size, 0)), 1UL, 3UL);
             file.Write(SuperblockFileTests.Sample(3));
@@ -153,7 +151,7 @@ public sealed class DiskErrorTests
         }
     }
 
-    private static ulong ReadOpenCount(CrashableDisk disk) =>
+    private static ulong ReadOpenCount(BlockDisk disk) =>
         Assert.IsType<SuperblockReadResult.Found>(new SuperblockFile(disk).Read()).Superblock.OpenCount;
 
     /// <summary>What a journal's thread does: groups, seals, a trim now and then, and steps of preparation.</summary>

@@ -1,8 +1,9 @@
 using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Time.Testing;
-using Paxos.Node.Disk.Journals;
+using Paxos.Disk.Journals;
 using Paxos.Node.Disk.Threads;
 using Paxos.Node.Telemetry.Logging;
+using Paxos.Testing.Disks;
 
 namespace Paxos.Node.Tests.Disk;
 
@@ -103,7 +104,7 @@ public sealed class DiskStallMonitorTests : IDisposable
     [Fact]
     public void Every_call_of_a_journal_is_watched()
     {
-        var disk = new CrashableDisk();
+        var disk = new BlockDisk();
         using var monitor = NewMonitor();
         var underWay = new Dictionary<string, TimeSpan>();
         disk.BeforeChange = (operation, _) =>
@@ -115,7 +116,7 @@ public sealed class DiskStallMonitorTests : IDisposable
         var opening = Journal.Open(new MonitoredDisk(disk, monitor), JournalBench.Options());
 
         ((JournalOpenResult.Opened)opening).Journal.Dispose();
-        Assert.All(["create", "allocate", "write", "sync", "rename", "syncfolder"], operation => Assert.Contains(operation, underWay.Keys));
+        Assert.All(["open", "fallocate", "pwrite", "fdatasync", "rename", "fsync"], call => Assert.Contains(call, underWay.Keys));
         Assert.All(underWay.Values, waited => Assert.Equal(TimeSpan.FromSeconds(2), waited));
         Assert.Equal(TimeSpan.Zero, monitor.CallDuration);
     }

@@ -1,10 +1,11 @@
-using Paxos.Node.Disk;
-using Paxos.Node.Disk.Journals;
-using Paxos.Node.Disk.Segments;
-using Paxos.Node.Disk.Storage;
+using Paxos.Disk;
+using Paxos.Disk.Journals;
+using Paxos.Disk.Segments;
+using Paxos.Disk.Storage;
 using Paxos.Protocol;
 using Paxos.Protocol.Log;
 using Paxos.Protocol.Messages;
+using Paxos.Testing.Disks;
 
 namespace Paxos.Node.Tests.Disk;
 
@@ -76,9 +77,9 @@ internal static class JournalBench
         Assert.IsType<JournalOpenResult.Quarantined>(Journal.Open(disk, options ?? Options())).Reason;
 
     /// <summary>A new journal with one record per length, closed without a seal.</summary>
-    public static CrashableDisk Written(params int[] lengths)
+    public static BlockDisk Written(params int[] lengths)
     {
-        var disk = new CrashableDisk();
+        var disk = new BlockDisk();
         using var journal = Open(disk).Journal;
         for (var index = 0; index < lengths.Length; index++)
         {
@@ -99,7 +100,7 @@ internal static class JournalBench
     public static int UsedBytes(int length) => GroupHeader.Size + GroupBody.RecordOverhead + length;
 
     /// <summary>Flips one bit.</summary>
-    public static void Flip(CrashableDisk disk, string name, int offset, int bit = 0) => disk.Damage(name, bytes =>
+    public static void Flip(BlockDisk disk, string name, int offset, int bit = 0) => disk.Damage(name, bytes =>
     {
         bytes[offset] ^= (byte)(1 << bit);
         return bytes;

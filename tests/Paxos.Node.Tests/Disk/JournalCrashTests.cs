@@ -1,6 +1,7 @@
-using Paxos.Node.Disk;
-using Paxos.Node.Disk.Segments;
+using Paxos.Disk;
+using Paxos.Disk.Segments;
 using Paxos.Protocol;
+using Paxos.Testing.Disks;
 using static Paxos.Node.Tests.Disk.JournalBench;
 
 namespace Paxos.Node.Tests.Disk;
@@ -45,7 +46,7 @@ public sealed class JournalCrashTests
         Assert.True(changes > 70, $"{changes} changes");
         for (var crashAt = 0; crashAt < changes; crashAt++)
         {
-            var (disk, acknowledged) = CrashDuring(new CrashableDisk(), 0, crashAt, Write);
+            var (disk, acknowledged) = CrashDuring(new BlockDisk(), 0, crashAt, Write);
             foreach (var survivor in Survivors(disk, seed: (ulong)crashAt))
             {
                 AssertHolds(survivor, acknowledged);
@@ -104,7 +105,7 @@ public sealed class JournalCrashTests
         Open(disk.AfterPowerLoss(_ => 0, 0)).AssertRecords((1, 15000), (2, 15000), (3, 100));
     }
 
-    private static void Write(CrashableDisk disk, Action acknowledge)
+    private static void Write(BlockDisk disk, Action acknowledge)
     {
         using var journal = Open(disk).Journal;
         for (var index = 0; index < Lengths.Length; index++)
@@ -123,7 +124,7 @@ public sealed class JournalCrashTests
         }
     }
 
-    private static void AssertHolds(CrashableDisk disk, int acknowledged)
+    private static void AssertHolds(BlockDisk disk, int acknowledged)
     {
         var found = Open(disk);
         Assert.Empty(found.Faulty);
@@ -140,7 +141,7 @@ public sealed class JournalCrashTests
         again.Journal.Dispose();
     }
 
-    private static IEnumerable<CrashableDisk> Survivors(CrashableDisk disk, ulong seed)
+    private static IEnumerable<BlockDisk> Survivors(BlockDisk disk, ulong seed)
     {
         var prng = new Prng(seed);
         for (var folder = 0; folder <= disk.UnsyncedFolderChanges; folder++)
@@ -155,37 +156,37 @@ public sealed class JournalCrashTests
         }
     }
 
-    private static int CountChanges(Action<CrashableDisk, Action> work, CrashableDisk? disk = null)
+    private static int CountChanges(Action<BlockDisk, Action> work, BlockDisk? disk = null)
     {
-        disk ??= new CrashableDisk();
+        disk ??= new BlockDisk();
         var changes = 0;
         disk.BeforeChange = (_, _) => changes++;
         work(disk, () => { });
         return changes;
     }
 
-    private static (CrashableDisk Disk, int Acknowledged) CrashDuring(
-        CrashableDisk disk, int acknowledged, int crashAt, Action<CrashableDisk, Action> work)
+    private static (BlockDisk Disk, int Acknowledged) CrashDuring(
+        BlockDisk disk, int acknowledged, int crashAt, Action<BlockDisk, Action> work)
     {
         CrashAt(disk, crashAt, () => work(disk, () => acknowledged++));
         return (disk, acknowledged);
     }
 
-    private static void CrashAt(CrashableDisk disk, int crashAt, Action work)
+    private static void CrashAt(BlockDisk disk, int crashAt, Action work)
     {
         var changes = 0;
         disk.BeforeChange = (_, _) =>
         {
             if (changes++ >= crashAt)
             {
-                throw new PowerLossException();
+                throw new ProcessDiedException();
             }
         };
         try
         {
             work();
         }
-        catch (PowerLossException)
+        catch (ProcessDiedException)
         {
             // The process is gone; the test continues with what the disk kept.
         }

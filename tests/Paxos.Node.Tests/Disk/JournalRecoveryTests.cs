@@ -1,6 +1,7 @@
-using Paxos.Node.Disk;
-using Paxos.Node.Disk.Journals;
-using Paxos.Node.Disk.Segments;
+using Paxos.Disk;
+using Paxos.Disk.Journals;
+using Paxos.Disk.Segments;
+using Paxos.Testing.Disks;
 using static Paxos.Node.Tests.Disk.JournalBench;
 
 namespace Paxos.Node.Tests.Disk;
@@ -16,7 +17,7 @@ public sealed class JournalRecoveryTests
     [Fact]
     public void What_was_appended_is_found_in_order_after_any_number_of_starts()
     {
-        var disk = new CrashableDisk();
+        var disk = new BlockDisk();
         for (var start = 0; start < 12; start++)
         {
             var found = Open(disk);
@@ -104,7 +105,7 @@ public sealed class JournalRecoveryTests
     public void A_block_that_cannot_be_read_counts_as_damage()
     {
         var disk = Written(Lengths);
-        disk.UnreadableBlocks.Add((FirstSegment, OffsetOf(4, Lengths) / Blocks.Size));
+        disk.MakeUnreadable(FirstSegment, OffsetOf(4, Lengths) / Blocks.Size);
 
         var found = Open(disk);
 
@@ -116,7 +117,7 @@ public sealed class JournalRecoveryTests
     [Fact]
     public void Damage_in_the_last_group_is_known_when_a_seal_follows_it()
     {
-        var written = new CrashableDisk();
+        var written = new BlockDisk();
         using (var journal = Open(written).Journal)
         {
             Append(journal, 1, 100);

@@ -1,6 +1,7 @@
-using Paxos.Node.Disk;
-using Paxos.Node.Disk.Journals;
-using Paxos.Node.Disk.Segments;
+using Paxos.Disk;
+using Paxos.Disk.Journals;
+using Paxos.Disk.Segments;
+using Paxos.Testing.Disks;
 using static Paxos.Node.Tests.Disk.JournalBench;
 
 namespace Paxos.Node.Tests.Disk;
@@ -18,7 +19,7 @@ public sealed class JournalSegmentTests
     [Trait("Area", "slow")]
     public void Segments_for_large_groups_are_not_filled_with_zeroes_if_allocating_reserves_them(int length, bool reserves, bool isFilled)
     {
-        var disk = new CrashableDisk { Reserves = reserves };
+        var disk = new BlockDisk { Reserves = reserves };
         var options = Options() with { SegmentBytes = 2 << 20, GroupBytesMax = 1 << 19 };
         var groups = 8_000_000 / length;
         var writes = 0;
@@ -26,7 +27,7 @@ public sealed class JournalSegmentTests
         {
             for (var number = 1; number <= groups; number++)
             {
-                disk.BeforeChange = (call, name) => writes += number > groups / 2 && (call, name) == ("write", "preparing") ? 1 : 0;
+                disk.BeforeChange = (call, name) => writes += number > groups / 2 && (call, name) == ("pwrite", "preparing") ? 1 : 0;
                 Append(journal, number, length);
             }
         }
@@ -66,12 +67,12 @@ public sealed class JournalSegmentTests
         {
             disk.BeforeChange = (operation, name) =>
             {
-                if (operation == "write" && name == SegmentFile.NameOf(4))
+                if (operation == "pwrite" && name == SegmentFile.NameOf(4))
                 {
-                    throw new PowerLossException();
+                    throw new ProcessDiedException();
                 }
             };
-            Assert.Throws<PowerLossException>(() => Append(journal, 4, Large));
+            Assert.Throws<ProcessDiedException>(() => Append(journal, 4, Large));
         }
 
         disk = disk.AfterKill();
@@ -120,7 +121,7 @@ public sealed class JournalSegmentTests
     [Fact]
     public void A_journal_without_any_segment_is_quarantined_once_it_had_one()
     {
-        var disk = new CrashableDisk();
+        var disk = new BlockDisk();
 
         Assert.Contains(
             "no journal segment", Quarantine(disk, Options() with { OldestSequence = 1 }), StringComparison.Ordinal);
@@ -169,7 +170,7 @@ public sealed class JournalSegmentTests
     [Fact]
     public void A_group_that_no_segment_could_hold_is_rejected_and_the_journal_continues()
     {
-        using var journal = Open(new CrashableDisk()).Journal;
+        using var journal = Open(new BlockDisk()).Journal;
 
         var failure = Assert.Throws<ArgumentException>(
             () => journal.TryAppend([Record(1, Large + 1)], GroupSummary.None, essential: false));
@@ -180,14 +181,14 @@ public sealed class JournalSegmentTests
     [Fact]
     public void A_group_is_one_write_and_one_sync()
     {
-        var disk = new CrashableDisk();
+        var disk = new BlockDisk();
         using var journal = Open(disk).Journal;
         var calls = new List<string>();
         disk.BeforeChange = (operation, _) => calls.Add(operation);
 
         journal.TryAppend([Record(1, 100), Record(2, 5000), Record(3, 0)], Summary(1), essential: false);
 
-        Assert.Equal(["write", "sync"], calls);
+        Assert.Equal(["pwrite", "fdatasync"], calls);
     }
 
     [Fact]
@@ -205,7 +206,7 @@ public sealed class JournalSegmentTests
     [Fact]
     public void The_next_segment_is_prepared_from_the_middle_of_one_in_bounded_steps()
     {
-        var disk = new CrashableDisk();
+        var disk = new BlockDisk();
         using var journal = Open(disk).Journal;
         Append(journal, 1, Large);
         Assert.False(journal.IsPreparationDue);
@@ -223,10 +224,10 @@ public sealed class JournalSegmentTests
     [Fact]
     public void Under_load_the_next_segment_is_ready_in_time_and_is_synced_once()
     {
-        var disk = new CrashableDisk();
+        var disk = new BlockDisk();
         using var journal = Open(disk, Options() with { SegmentBytes = 1 << 20 }).Journal;
         var syncs = 0;
-        disk.BeforeChange = (operation, name) => syncs += (operation, name) is ("sync", "preparing") ? 1 : 0;
+        disk.BeforeChange = (operation, name) => syncs += (operation, name) is ("fdatasync", "preparing") ? 1 : 0;
 
         for (var slot = 1; slot <= 230; slot++)
         {
@@ -244,12 +245,12 @@ public sealed class JournalSegmentTests
     [Fact]
     public void After_a_failed_sync_nothing_more_is_written()
     {
-        var disk = new CrashableDisk();
+        var disk = new BlockDisk();
         using var journal = Open(disk).Journal;
         var syncs = 0;
         disk.BeforeChange = (operation, name) =>
         {
-            if (operation == "sync")
+            if (operation == "fdatasync")
             {
                 syncs++;
                 throw new DiskException("fdatasync", name, Errno.EIO, "injected");

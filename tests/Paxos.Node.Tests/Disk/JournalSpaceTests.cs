@@ -1,6 +1,7 @@
-using Paxos.Node.Disk;
-using Paxos.Node.Disk.Journals;
-using Paxos.Node.Disk.Segments;
+using Paxos.Disk;
+using Paxos.Disk.Journals;
+using Paxos.Disk.Segments;
+using Paxos.Testing.Disks;
 using static Paxos.Node.Tests.Disk.JournalBench;
 
 namespace Paxos.Node.Tests.Disk;
@@ -13,7 +14,7 @@ public sealed class JournalSpaceTests
     [Fact]
     public void A_full_disk_takes_essential_groups_only_until_it_has_space_again()
     {
-        var disk = new CrashableDisk();
+        var disk = new BlockDisk();
         using var journal = Open(disk).Journal;
         disk.Capacity = disk.UsedBytes;
         Append(journal, 1, Large);
@@ -43,7 +44,7 @@ public sealed class JournalSpaceTests
     [Fact]
     public void Essential_groups_end_with_the_spare_segment()
     {
-        var disk = new CrashableDisk();
+        var disk = new BlockDisk();
         using var journal = Open(disk).Journal;
         disk.Capacity = disk.UsedBytes;
         for (var number = 1; number <= 6; number++)
@@ -59,7 +60,7 @@ public sealed class JournalSpaceTests
     [Fact]
     public void A_half_made_segment_is_given_back_to_a_full_disk()
     {
-        var disk = new CrashableDisk();
+        var disk = new BlockDisk();
         using var journal = Open(disk).Journal;
         Append(journal, 1, Large);
         Append(journal, 2, Large);
@@ -115,12 +116,12 @@ public sealed class JournalSpaceTests
         disk.Capacity = disk.UsedBytes;
         disk.BeforeChange = (operation, name) =>
         {
-            if (operation == "sync" && name == "rewriting")
+            if (operation == "fdatasync" && name == "rewriting")
             {
-                throw new PowerLossException();
+                throw new ProcessDiedException();
             }
         };
-        Assert.Throws<PowerLossException>(() => Open(disk));
+        Assert.Throws<ProcessDiedException>(() => Open(disk));
         disk = disk.AfterPowerLoss(block => block % 2 * Blocks.Size, disk.UnsyncedFolderChanges);
         Assert.Contains("rewriting", disk.List());
 
@@ -134,7 +135,7 @@ public sealed class JournalSpaceTests
     [Fact]
     public void A_new_journal_on_a_full_disk_reports_the_lack_of_space()
     {
-        var failure = Assert.Throws<DiskException>(() => Open(new CrashableDisk { Capacity = 1000 }));
+        var failure = Assert.Throws<DiskException>(() => Open(new BlockDisk { Capacity = 1000 }));
 
         Assert.Equal(DiskErrorCause.Space, failure.Cause);
     }

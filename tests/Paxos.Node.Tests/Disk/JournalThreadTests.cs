@@ -1,13 +1,14 @@
-using Paxos.Node.Disk;
-using Paxos.Node.Disk.Journals;
+using Paxos.Disk;
+using Paxos.Disk.Journals;
 using Paxos.Node.Disk.Linux;
 using Paxos.Node.Disk.Threads;
+using Paxos.Testing.Disks;
 
 namespace Paxos.Node.Tests.Disk;
 
 public sealed class JournalThreadTests : IDisposable
 {
-    private readonly CrashableDisk disk = new();
+    private readonly BlockDisk disk = new();
     private readonly List<DiskException> failures = [];
     private readonly SemaphoreSlim released = new(0);
     private readonly SemaphoreSlim failed = new(0);
@@ -46,7 +47,7 @@ public sealed class JournalThreadTests : IDisposable
         var syncs = 0;
         disk.BeforeChange = (operation, _) =>
         {
-            if (operation == "sync" && ++syncs == 2)
+            if (operation == "fdatasync" && ++syncs == 2)
             {
                 isSealed.Release();
             }
@@ -60,10 +61,10 @@ public sealed class JournalThreadTests : IDisposable
     }
 
     [Theory]
-    [InlineData("write", Errno.EIO)]
-    [InlineData("sync", Errno.EIO)]
-    [InlineData("sync", Errno.EROFS)]
-    [InlineData("sync", Errno.ENOSPC)]
+    [InlineData("pwrite", Errno.EIO)]
+    [InlineData("fdatasync", Errno.EIO)]
+    [InlineData("fdatasync", Errno.EROFS)]
+    [InlineData("fdatasync", Errno.ENOSPC)]
     internal void A_failing_disk_is_reported_at_once_and_nothing_is_tried_again(string failing, Errno errno)
     {
         var calls = 0;
@@ -72,7 +73,7 @@ public sealed class JournalThreadTests : IDisposable
             if (operation == failing)
             {
                 calls++;
-                throw new DiskException(operation == "sync" ? "fdatasync" : "pwrite", name, errno, "injected");
+                throw new DiskException(operation, name, errno, "injected");
             }
         };
         thread.Start();

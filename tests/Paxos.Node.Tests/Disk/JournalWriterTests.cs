@@ -1,8 +1,9 @@
 using Microsoft.Extensions.Time.Testing;
-using Paxos.Node.Disk.Journals;
+using Paxos.Disk.Journals;
 using Paxos.Protocol;
 using Paxos.Protocol.Log;
 using Paxos.Protocol.Messages;
+using Paxos.Testing.Disks;
 using static Paxos.Node.Tests.Disk.JournalBench;
 
 namespace Paxos.Node.Tests.Disk;
@@ -11,7 +12,7 @@ namespace Paxos.Node.Tests.Disk;
 [Trait("Rule", "D1")]
 public sealed class JournalWriterTests : IDisposable
 {
-    private readonly CrashableDisk disk = new();
+    private readonly BlockDisk disk = new();
 
     // A new writer counts its pauses from timestamp 0.
     private readonly FakeTimeProvider clock = new(DateTimeOffset.MinValue);
@@ -41,7 +42,7 @@ public sealed class JournalWriterTests : IDisposable
 
         writer.Perform(JournalWork.WriteGroup);
 
-        Assert.Equal(["write", "sync"], calls);
+        Assert.Equal(["pwrite", "fdatasync"], calls);
         Assert.Equal([Message(1)], delivered);
     }
 
@@ -161,7 +162,7 @@ public sealed class JournalWriterTests : IDisposable
     public void A_journal_that_is_not_synced_gathers_small_records_for_a_while()
     {
         var options = new JournalWriterOptions { GatherBytesMax = 1_000 };
-        using var unsynced = JournalBench.Open(new CrashableDisk(), JournalBench.Options() with { SyncEachGroup = false }).Journal;
+        using var unsynced = JournalBench.Open(new BlockDisk(), JournalBench.Options() with { SyncEachGroup = false }).Journal;
         var gathering = NewWriter(unsynced, options);
 
         gathering.Pass([Vote(1, 10)], []);

@@ -1,8 +1,8 @@
 using System.Runtime.Versioning;
-using Paxos.Node.Disk;
-using Paxos.Node.Disk.Journals;
+using Paxos.Disk;
+using Paxos.Disk.Journals;
+using Paxos.Disk.Segments;
 using Paxos.Node.Disk.Linux;
-using Paxos.Node.Disk.Segments;
 using Paxos.Node.Disk.Threads;
 using Paxos.Protocol;
 

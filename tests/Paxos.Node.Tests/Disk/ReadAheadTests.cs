@@ -1,4 +1,4 @@
-using Paxos.Node.Disk.Storage;
+using Paxos.Disk.Storage;
 
 namespace Paxos.Node.Tests.Disk;
 

@@ -1,8 +1,8 @@
 using Microsoft.Extensions.Logging.Abstractions;
-using Paxos.Node.Disk;
+using Paxos.Disk;
+using Paxos.Disk.Segments;
+using Paxos.Disk.Storage;
 using Paxos.Node.Disk.Linux;
-using Paxos.Node.Disk.Segments;
-using Paxos.Node.Disk.Storage;
 using Paxos.Node.Disk.Threads;
 using Paxos.Node.Telemetry.Logging;
 using Paxos.Protocol.Log;

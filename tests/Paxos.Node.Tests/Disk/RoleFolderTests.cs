@@ -1,6 +1,6 @@
-using Paxos.Node.Disk;
+using Paxos.Disk;
+using Paxos.Disk.Storage;
 using Paxos.Node.Disk.Linux;
-using Paxos.Node.Disk.Storage;
 using Paxos.Node.Settings;
 using Paxos.Protocol;
 using Paxos.Protocol.Log;

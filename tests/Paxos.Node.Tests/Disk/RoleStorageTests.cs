@@ -1,9 +1,10 @@
 using System.Buffers.Binary;
-using Paxos.Node.Disk;
-using Paxos.Node.Disk.Storage;
+using Paxos.Disk;
+using Paxos.Disk.Storage;
 using Paxos.Protocol;
 using Paxos.Protocol.Log;
 using Paxos.Protocol.Messages;
+using Paxos.Testing.Disks;
 
 namespace Paxos.Node.Tests.Disk;
 
@@ -14,7 +15,7 @@ public sealed class RoleStorageTests
     [Fact]
     public void The_identity_is_born_once_and_every_start_is_counted()
     {
-        var disk = new CrashableDisk();
+        var disk = new BlockDisk();
         var first = Opened(disk).Superblock;
         Assert.Equal(1UL, first.OpenCount);
         Assert.NotEqual(DiskId.None, first.DiskId);
@@ -28,7 +29,7 @@ public sealed class RoleStorageTests
     [Fact]
     public void What_is_written_is_found_by_the_next_start()
     {
-        var disk = new CrashableDisk();
+        var disk = new BlockDisk();
         var storage = Opened(disk);
         var identity = new IdentityRecord(DiskState.Blank, storage.Superblock.DiskId, null);
         JournalBench.AppendVote(storage.Journal, 1, 50);
@@ -47,13 +48,13 @@ public sealed class RoleStorageTests
     {
         for (var crashAt = 0; ; crashAt++)
         {
-            var disk = new CrashableDisk();
+            var disk = new BlockDisk();
             var changes = 0;
             disk.BeforeChange = (_, _) =>
             {
                 if (changes++ == crashAt)
                 {
-                    throw new PowerLossException();
+                    throw new ProcessDiedException();
                 }
             };
             try
@@ -62,7 +63,7 @@ public sealed class RoleStorageTests
                 Assert.True(crashAt > 15);
                 return;
             }
-            catch (PowerLossException)
+            catch (ProcessDiedException)
             {
                 for (var folder = 0; folder <= disk.UnsyncedFolderChanges; folder++)
                 {
@@ -78,7 +79,7 @@ public sealed class RoleStorageTests
         "acceptor1", "learner", "The data folder disk belongs to the acceptor acceptor1. This role is learner.")]
     public void The_folder_of_another_node_or_role_is_rejected(string name, string role, string message)
     {
-        var disk = new CrashableDisk();
+        var disk = new BlockDisk();
         Opened(disk).Journal.Dispose();
 
         var failure = Assert.Throws<DataFolderException>(
@@ -93,7 +94,7 @@ public sealed class RoleStorageTests
     [InlineData(JournalBench.FirstSegment, "no journal segment")]
     public void A_folder_that_lost_a_file_is_quarantined(string name, string reason)
     {
-        var disk = new CrashableDisk();
+        var disk = new BlockDisk();
         Opened(disk).Journal.Dispose();
         disk.Delete(name);
 
@@ -106,7 +107,7 @@ public sealed class RoleStorageTests
     [Fact]
     public void A_disk_never_changes_its_identity()
     {
-        var storage = Opened(new CrashableDisk());
+        var storage = Opened(new BlockDisk());
 
         Assert.Throws<InvariantException>(() => storage.WriteSuperblock(storage.Superblock with { DiskId = new DiskId(1, 1) }));
     }
@@ -116,7 +117,7 @@ public sealed class RoleStorageTests
     [Trait("Rule", "K1")]
     public void A_quarantine_that_was_kept_is_found_by_every_later_start_and_the_journal_is_not_touched()
     {
-        var disk = new CrashableDisk();
+        var disk = new BlockDisk();
         var storage = Opened(disk);
         storage.WriteSuperblockRecord(new QuarantineRecord("put back"));
         storage.Journal.Dispose();
@@ -133,7 +134,7 @@ public sealed class RoleStorageTests
     [Fact]
     public void A_reason_that_is_too_long_is_kept_in_part()
     {
-        var disk = new CrashableDisk();
+        var disk = new BlockDisk();
         Opened(disk).WriteSuperblockRecord(new QuarantineRecord(new string('x', 10_000)));
 
         Assert.Equal(Superblock.QuarantineLengthMax, Open(disk.AfterKill()).QuarantineReason!.Length);
@@ -142,7 +143,7 @@ public sealed class RoleStorageTests
     [Fact]
     public void Journal_positions_are_recovered_before_the_groups()
     {
-        var disk = new CrashableDisk();
+        var disk = new BlockDisk();
         var storage = Opened(disk);
         var mark = new JournalPosition(new DiskId(1, 2), 3, 4, 5);
         storage.WriteSuperblockRecord(new KnownPositionsRecord([mark]));
@@ -162,7 +163,7 @@ public sealed class RoleStorageTests
     [InlineData(false, true)]
     public void The_newest_group_of_records_is_counted_by_every_later_start(bool isSealed, bool isTrimmed)
     {
-        var disk = new CrashableDisk();
+        var disk = new BlockDisk();
         var last = 0UL;
         for (var incarnation = 0; incarnation < 6; incarnation++)
         {
@@ -213,7 +214,7 @@ public sealed class RoleStorageTests
     [Fact]
     public void The_superblock_has_format_2_until_the_acceptors_change_and_format_3_from_then_on()
     {
-        var disk = new CrashableDisk();
+        var disk = new BlockDisk();
         var storage = Opened(disk);
         var own = new ConfiguredAcceptor("acceptor1", storage.Superblock.DiskId);
         var first = Configuration.Form([own]);
@@ -231,7 +232,7 @@ public sealed class RoleStorageTests
         AssertFormat(3, restarted);
     }
 
-    private static void AssertFormat(int format, CrashableDisk disk)
+    private static void AssertFormat(int format, BlockDisk disk)
     {
         using var file = disk.Open(SuperblockFile.Name);
         for (var copy = 0; copy < SuperblockFile.Copies; copy++)
@@ -242,9 +243,9 @@ public sealed class RoleStorageTests
         }
     }
 
-    private static RecoveredRole Open(CrashableDisk disk) => RoleStorage.Open(disk, Acceptor1, JournalBench.Options()).ReadWhole();
+    private static RecoveredRole Open(BlockDisk disk) => RoleStorage.Open(disk, Acceptor1, JournalBench.Options()).ReadWhole();
 
-    private static RoleStorage Opened(CrashableDisk disk)
+    private static RoleStorage Opened(BlockDisk disk)
     {
         var recovered = Open(disk);
         Assert.Null(recovered.QuarantineReason);

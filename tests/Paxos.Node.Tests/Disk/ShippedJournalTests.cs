@@ -1,4 +1,4 @@
-using Paxos.Node.Disk.Journals;
+using Paxos.Disk.Journals;
 
 namespace Paxos.Node.Tests.Disk;
 

@@ -1,9 +1,10 @@
-using Paxos.Node.Disk;
-using Paxos.Node.Disk.Storage;
+using Paxos.Disk;
+using Paxos.Disk.Storage;
 using Paxos.Protocol.Encoding;
 using Paxos.Protocol.Log;
 using Paxos.Protocol.Messages;
 using Paxos.Protocol.Snapshots;
+using Paxos.Testing.Disks;
 
 namespace Paxos.Node.Tests.Disk;
 
@@ -15,7 +16,7 @@ public sealed class SnapshotFolderTests
     [Fact]
     public void A_sealed_snapshot_is_recovered_chunk_by_chunk()
     {
-        var disk = new CrashableDisk();
+        var disk = new BlockDisk();
         var manifest = Written(disk, 100);
 
         var (taken, unusable) = Recovered(disk.AfterKill());
@@ -27,7 +28,7 @@ public sealed class SnapshotFolderTests
     [Fact]
     public void The_newest_two_are_kept_and_an_older_one_is_deleted_gradually()
     {
-        var disk = new FaultyDisk(new CrashableDisk());
+        var disk = new BlockDisk();
         Written(disk, 100);
         Written(disk, 200);
         Written(disk, 300);
@@ -41,14 +42,14 @@ public sealed class SnapshotFolderTests
     {
         for (var crashAt = 0; ; crashAt++)
         {
-            var disk = new CrashableDisk();
+            var disk = new BlockDisk();
             var old = Written(disk, 100);
             var changes = 0;
             disk.BeforeChange = (_, _) =>
             {
                 if (changes++ == crashAt)
                 {
-                    throw new PowerLossException();
+                    throw new ProcessDiedException();
                 }
             };
             try
@@ -57,7 +58,7 @@ public sealed class SnapshotFolderTests
                 Assert.True(crashAt >= 6);
                 return;
             }
-            catch (PowerLossException)
+            catch (ProcessDiedException)
             {
                 for (var folder = 0; folder <= disk.UnsyncedFolderChanges; folder++)
                 {
@@ -76,7 +77,7 @@ public sealed class SnapshotFolderTests
     [InlineData(-3, "truncated or damaged")]
     public void A_flipped_bit_is_reported_and_the_older_snapshot_is_used(int offset, string reason)
     {
-        var disk = new CrashableDisk();
+        var disk = new BlockDisk();
         var old = Written(disk, 100);
         Written(disk, 200);
         disk.Damage(SnapshotFile.NameOf(new Slot(200)), bytes =>
@@ -95,13 +96,13 @@ public sealed class SnapshotFolderTests
     [Fact]
     public void A_file_cut_anywhere_is_rejected()
     {
-        var whole = new CrashableDisk();
+        var whole = new BlockDisk();
         Written(whole, 200);
         var name = SnapshotFile.NameOf(new Slot(200));
         var length = whole.ContentOf(name).Length;
         for (var cut = 0; cut < length; cut += 997)
         {
-            var disk = new CrashableDisk();
+            var disk = new BlockDisk();
             Written(disk, 200);
             disk.Damage(name, bytes => bytes[..cut]);
 
@@ -115,10 +116,10 @@ public sealed class SnapshotFolderTests
     [Fact]
     public void A_block_that_cannot_be_read_is_damage_and_not_fatal()
     {
-        var disk = new CrashableDisk();
+        var disk = new BlockDisk();
         var old = Written(disk, 100);
         Written(disk, 200);
-        disk.UnreadableBlocks.Add((SnapshotFile.NameOf(new Slot(200)), 1));
+        disk.MakeUnreadable(SnapshotFile.NameOf(new Slot(200)), 1);
 
         var (taken, unusable) = Recovered(disk);
 
@@ -130,7 +131,7 @@ public sealed class SnapshotFolderTests
     [Fact]
     public void A_snapshot_of_a_newer_format_stops_the_start_and_stays()
     {
-        var disk = new CrashableDisk();
+        var disk = new BlockDisk();
         var manifest = Written(disk, 200);
         var name = SnapshotFile.NameOf(new Slot(200));
         disk.Damage(name, bytes =>
@@ -157,7 +158,7 @@ public sealed class SnapshotFolderTests
     [Fact]
     public void A_full_disk_spoils_the_new_snapshot_only()
     {
-        var disk = new CrashableDisk();
+        var disk = new BlockDisk();
         var old = Written(disk, 100);
         disk.Capacity = disk.UsedBytes + ChunkBytes;
         using var folder = new SnapshotFolder(disk, kept: 2);
@@ -174,7 +175,7 @@ public sealed class SnapshotFolderTests
     [Fact]
     public void Chunks_are_read_for_others_and_a_damaged_one_is_not_given_away()
     {
-        var disk = new CrashableDisk();
+        var disk = new BlockDisk();
         var manifest = Written(disk, 200);
         using var folder = new SnapshotFolder(disk, kept: 2);
 
@@ -192,7 +193,7 @@ public sealed class SnapshotFolderTests
     [Fact]
     public void A_snapshot_that_was_not_sealed_is_cleared_away()
     {
-        var disk = new CrashableDisk();
+        var disk = new BlockDisk();
         var folder = new SnapshotFolder(disk, kept: 2);
         folder.Begin(ChunkBytes);
         folder.Write(0, Chunk(1, 0));
@@ -227,7 +228,7 @@ public sealed class SnapshotFolderTests
         return manifest;
     }
 
-    private static (SnapshotId? Taken, IReadOnlyList<string> Refused) Recovered(CrashableDisk disk)
+    private static (SnapshotId? Taken, IReadOnlyList<string> Refused) Recovered(BlockDisk disk)
     {
         SnapshotManifest? current = null;
         var chunks = 0;

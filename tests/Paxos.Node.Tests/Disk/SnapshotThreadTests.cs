@@ -1,11 +1,12 @@
 using System.Collections.Concurrent;
-using Paxos.Node.Disk;
-using Paxos.Node.Disk.Storage;
+using Paxos.Disk;
+using Paxos.Disk.Storage;
 using Paxos.Node.Disk.Threads;
 using Paxos.Protocol;
 using Paxos.Protocol.Log;
 using Paxos.Protocol.Messages;
 using Paxos.Protocol.Snapshots;
+using Paxos.Testing.Disks;
 
 namespace Paxos.Node.Tests.Disk;
 
@@ -24,7 +25,7 @@ public sealed class SnapshotThreadTests
     [Fact]
     public void Requests_are_handled_in_order_and_each_gets_a_result()
     {
-        var disk = new CrashableDisk();
+        var disk = new BlockDisk();
         using var thread = Started(disk);
         thread.Enqueue(new BeginSnapshotFile(1, new Slot(5), Chunk.Length));
         thread.Enqueue(new WriteSnapshotChunk(1, 0, Chunk));
@@ -40,7 +41,7 @@ public sealed class SnapshotThreadTests
     [Fact]
     public void A_full_disk_is_reported_once_and_the_next_attempt_is_a_new_one()
     {
-        var disk = new CrashableDisk { Capacity = 0 };
+        var disk = new BlockDisk { Capacity = 0 };
         using var thread = Started(disk);
         thread.Enqueue(new BeginSnapshotFile(1, new Slot(5), Chunk.Length));
         thread.Enqueue(new WriteSnapshotChunk(1, 0, Chunk));
@@ -60,7 +61,7 @@ public sealed class SnapshotThreadTests
     [InlineData(6, false, 2)]
     public void Older_snapshots_are_deleted_only_if_the_one_to_keep_is_there(ulong kept, bool isDone, int left)
     {
-        var disk = new CrashableDisk();
+        var disk = new BlockDisk();
         disk.Create(SnapshotFile.NameOf(new Slot(3))).Dispose();
         disk.Create(SnapshotFile.NameOf(new Slot(5))).Dispose();
         using var thread = Started(disk);
@@ -74,9 +75,9 @@ public sealed class SnapshotThreadTests
     [Fact]
     public void Any_other_failure_of_the_disk_terminates_the_process()
     {
-        var disk = new CrashableDisk
+        var disk = new BlockDisk
         {
-            BeforeChange = (_, name) => throw new DiskException("write", name, Errno.EIO, "Input/output error"),
+            BeforeChange = (_, name) => throw new DiskException("pwrite", name, Errno.EIO, "Input/output error"),
         };
         using var thread = Started(disk);
 
@@ -92,7 +93,7 @@ public sealed class SnapshotThreadTests
         return message;
     }
 
-    private SnapshotThread Started(CrashableDisk disk)
+    private SnapshotThread Started(BlockDisk disk)
     {
         var thread = new SnapshotThread(new SnapshotFolder(disk, kept: 2), results.Add, failures.Add);
         thread.Start();

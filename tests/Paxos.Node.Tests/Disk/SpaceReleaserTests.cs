@@ -1,8 +1,9 @@
 using System.Collections.Concurrent;
-using Paxos.Node.Disk;
+using Paxos.Disk;
+using Paxos.Disk.Segments;
 using Paxos.Node.Disk.Linux;
-using Paxos.Node.Disk.Segments;
 using Paxos.Protocol.Log;
+using Paxos.Testing.Disks;
 
 namespace Paxos.Node.Tests.Disk;
 
@@ -106,10 +107,11 @@ public sealed class SpaceReleaserTests : IDisposable
     [Fact]
     public void A_trim_deletes_its_segments_gradually()
     {
-        var watched = new FaultyDisk(disk);
+        var watched = new BlockDisk();
+        Array.ForEach(["old", "new"], name => watched.Create(name).Dispose());
         var segments = new SegmentList(watched, new JournalIndex(extentBytes: 1));
-        segments.Add(new SegmentContent(Create("old", Step), 1, Step, GroupSummary.None));
-        segments.Add(new SegmentContent(Create("new", Step), 2, Step, GroupSummary.None));
+        segments.Add(new SegmentContent("old", 1, Step, GroupSummary.None));
+        segments.Add(new SegmentContent("new", 2, Step, GroupSummary.None));
 
         segments.Delete(segments.PlanTrim(new Slot(1)));
 

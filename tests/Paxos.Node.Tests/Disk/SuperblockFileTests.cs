@@ -1,8 +1,9 @@
 using System.Buffers.Binary;
 using System.IO.Hashing;
-using Paxos.Node.Disk;
-using Paxos.Node.Disk.Storage;
+using Paxos.Disk;
+using Paxos.Disk.Storage;
 using Paxos.Protocol.Log;
+using Paxos.Testing.Disks;
 
 namespace Paxos.Node.Tests.Disk;
 
@@ -17,7 +18,7 @@ public sealed class SuperblockFileTests
     [Fact]
     public void Every_field_comes_back()
     {
-        var disk = new CrashableDisk();
+        var disk = new BlockDisk();
         var written = Sample(7) with
         {
             ClusterId = ulong.MaxValue,
@@ -44,7 +45,7 @@ public sealed class SuperblockFileTests
     [Fact]
     public void An_identity_that_does_not_fit_is_rejected()
     {
-        var file = new SuperblockFile(new CrashableDisk());
+        var file = new SuperblockFile(new BlockDisk());
 
         Assert.Throws<ArgumentOutOfRangeException>(
             () => file.Create(Sample(1) with { Identity = new byte[Superblock.IdentityBytesMax + 1] }));
@@ -53,7 +54,7 @@ public sealed class SuperblockFileTests
     [Fact]
     public void Journal_positions_and_a_reason_that_do_not_fit_are_rejected()
     {
-        var file = new SuperblockFile(new CrashableDisk());
+        var file = new SuperblockFile(new BlockDisk());
 
         Assert.Throws<ArgumentOutOfRangeException>(
             () => file.Create(Sample(1) with { JournalPositions = new byte[Superblock.JournalPositionsBytesMax + 1] }));
@@ -65,7 +66,7 @@ public sealed class SuperblockFileTests
     [Fact]
     public void Two_good_copies_are_enough_and_one_is_not()
     {
-        var written = new CrashableDisk();
+        var written = new BlockDisk();
         var file = new SuperblockFile(written);
         file.Create(Sample(1));
         file.Write(Sample(2));
@@ -98,9 +99,9 @@ public sealed class SuperblockFileTests
     [Fact]
     public void A_copy_that_cannot_be_read_and_one_in_the_wrong_place_are_damaged_copies()
     {
-        var disk = new CrashableDisk();
+        var disk = new BlockDisk();
         new SuperblockFile(disk).Create(Sample(1));
-        disk.UnreadableBlocks.Add((SuperblockFile.Name, 0));
+        disk.MakeUnreadable(SuperblockFile.Name, 0);
         disk.Damage(SuperblockFile.Name, bytes =>
         {
             bytes.AsSpan(0, SuperblockFile.CopyBytes).CopyTo(bytes.AsSpan(SuperblockFile.CopyBytes));
@@ -113,7 +114,7 @@ public sealed class SuperblockFileTests
     [Fact]
     public void A_write_repairs_damaged_copies()
     {
-        var disk = new CrashableDisk();
+        var disk = new BlockDisk();
         new SuperblockFile(disk).Create(Sample(1));
         JournalBench.Flip(disk, SuperblockFile.Name, 60);
         var file = new SuperblockFile(disk);
@@ -127,7 +128,7 @@ public sealed class SuperblockFileTests
     [Fact]
     public void A_power_loss_during_the_creation_leaves_nothing_or_a_valid_one()
     {
-        foreach (var disk in Crashes(() => new CrashableDisk(), disk => new SuperblockFile(disk).Create(Sample(1))))
+        foreach (var disk in Crashes(() => new BlockDisk(), disk => new SuperblockFile(disk).Create(Sample(1))))
         {
             var reading = new SuperblockFile(disk).Read();
             Assert.True(reading is SuperblockReadResult.Missing or SuperblockReadResult.Found, reading.ToString());
@@ -144,7 +145,7 @@ public sealed class SuperblockFileTests
     [InlineData(FileBytes)]
     public void A_power_loss_during_a_write_leaves_the_old_state_or_the_new_one(long capacity)
     {
-        var start = new CrashableDisk { Capacity = capacity };
+        var start = new BlockDisk { Capacity = capacity };
         new SuperblockFile(start).Create(Sample(1));
 
         var counts = Crashes(start.AfterKill, disk => ReadAndWrite(disk, Sample(2))).Select(disk => Read(disk).Superblock.OpenCount);
@@ -159,7 +160,7 @@ public sealed class SuperblockFileTests
     [InlineData(FileBytes)]
     public void A_second_power_loss_leaves_the_state_that_was_read_or_the_new_one(long capacity)
     {
-        var start = new CrashableDisk { Capacity = capacity };
+        var start = new BlockDisk { Capacity = capacity };
         new SuperblockFile(start).Create(Sample(1));
 
         // Most disks differ only in the content of the unfinished file, which the next write truncates.
@@ -185,7 +186,7 @@ public sealed class SuperblockFileTests
                 continue;
             }
 
-            var start = new CrashableDisk { Capacity = FileBytes };
+            var start = new BlockDisk { Capacity = FileBytes };
             new SuperblockFile(start).Create(Sample(1));
             foreach (var copy in Enumerable.Range(0, 4).Where(copy => (damaged & (1 << copy)) != 0))
             {
@@ -214,13 +215,13 @@ public sealed class SuperblockFileTests
                 disk => Assert.InRange(Read(disk).Superblock.OpenCount, 1UL, 3UL));
         }
 
-        CrashableDisk KilledAfter(int changes)
+        BlockDisk KilledAfter(int changes)
         {
-            var disk = new CrashableDisk { Capacity = capacity };
+            var disk = new BlockDisk { Capacity = capacity };
             var file = new SuperblockFile(disk);
             file.Create(Sample(1));
-            disk.BeforeChange = (_, _) => _ = changes-- > 0 ? 0 : throw new PowerLossException();
-            wasKilled = Record.Exception(() => file.Write(Sample(2))) is PowerLossException;
+            disk.BeforeChange = (_, _) => _ = changes-- > 0 ? 0 : throw new ProcessDiedException();
+            wasKilled = Record.Exception(() => file.Write(Sample(2))) is ProcessDiedException;
             return disk;
         }
     }
@@ -228,16 +229,16 @@ public sealed class SuperblockFileTests
     [Fact]
     public void A_write_in_place_is_durable_in_a_file_that_a_killed_process_has_renamed()
     {
-        var disk = new CrashableDisk();
+        var disk = new BlockDisk();
         new SuperblockFile(disk).Create(Sample(1));
         disk.BeforeChange = (operation, _) =>
         {
-            if (operation == "syncfolder")
+            if (operation == "fsync")
             {
-                throw new PowerLossException();
+                throw new ProcessDiedException();
             }
         };
-        Assert.Throws<PowerLossException>(() => ReadAndWrite(disk, Sample(2)));
+        Assert.Throws<ProcessDiedException>(() => ReadAndWrite(disk, Sample(2)));
         disk.BeforeChange = null;
         disk.Capacity = FileBytes;
 
@@ -251,15 +252,15 @@ public sealed class SuperblockFileTests
     [InlineData(1)]
     public void A_power_loss_during_a_write_that_follows_a_failed_sync_leaves_a_good_pair(int goodSyncs)
     {
-        CrashableDisk AfterFailedSync()
+        BlockDisk AfterFailedSync()
         {
-            var disk = new CrashableDisk();
+            var disk = new BlockDisk();
             var file = new SuperblockFile(disk);
             var syncs = 0;
             file.Create(Sample(1));
             disk.BeforeChange = (operation, name) =>
             {
-                if (operation == "sync" && syncs++ == goodSyncs)
+                if (operation == "fdatasync" && syncs++ == goodSyncs)
                 {
                     disk.FailSync(TornBytes);
                     throw new DiskException("fdatasync", name, Errno.EIO, "injected");
@@ -277,7 +278,7 @@ public sealed class SuperblockFileTests
     [Fact]
     public void A_newer_format_is_not_taken_for_damage()
     {
-        var disk = new CrashableDisk();
+        var disk = new BlockDisk();
         new SuperblockFile(disk).Create(Sample(1));
         SetFormat(disk, 9, bodyLength: null);
 
@@ -287,7 +288,7 @@ public sealed class SuperblockFileTests
     [Fact]
     public void A_cluster_version_comes_back_and_a_newer_one_is_refused_with_both()
     {
-        var disk = new CrashableDisk();
+        var disk = new BlockDisk();
         new SuperblockFile(disk).Create(Sample(1) with { ClusterVersion = new(0, 8) });
         Assert.Equal(new(0, 8), Read(disk).Superblock.ClusterVersion);
 
@@ -300,7 +301,7 @@ public sealed class SuperblockFileTests
     [Fact]
     public void The_first_format_is_read_without_journal_positions_and_quarantine_and_written_as_the_newest()
     {
-        var disk = new CrashableDisk();
+        var disk = new BlockDisk();
         new SuperblockFile(disk).Create(Sample(1) with { ClusterId = 5, OldestSequence = 3 });
         SetFormat(disk, 1, bodyLength: BodyLengthOf(disk) - 2);
 
@@ -312,7 +313,7 @@ public sealed class SuperblockFileTests
         Assert.Equal("why", Read(disk).Superblock.QuarantineReason);
     }
 
-    private static int BodyLengthOf(CrashableDisk disk)
+    private static int BodyLengthOf(BlockDisk disk)
     {
         var prefix = new byte[PrefixBytes];
         using var file = disk.Open(SuperblockFile.Name);
@@ -321,7 +322,7 @@ public sealed class SuperblockFileTests
     }
 
     // Every copy gets the version, another length where one is given, and a hash that is right.
-    private static void SetFormat(CrashableDisk disk, uint format, int? bodyLength) => disk.Damage(SuperblockFile.Name, bytes =>
+    private static void SetFormat(BlockDisk disk, uint format, int? bodyLength) => disk.Damage(SuperblockFile.Name, bytes =>
     {
         for (var copy = 0; copy < SuperblockFile.Copies; copy++)
         {
@@ -346,10 +347,10 @@ public sealed class SuperblockFileTests
         OpenCount = bootCount,
     };
 
-    private static SuperblockReadResult.Found Read(CrashableDisk disk) =>
+    private static SuperblockReadResult.Found Read(BlockDisk disk) =>
         Assert.IsType<SuperblockReadResult.Found>(new SuperblockFile(disk).Read());
 
-    private static void ReadAndWrite(CrashableDisk disk, Superblock superblock)
+    private static void ReadAndWrite(BlockDisk disk, Superblock superblock)
     {
         var file = new SuperblockFile(disk);
         file.Read();
@@ -359,7 +360,7 @@ public sealed class SuperblockFileTests
     /// <summary>
     /// What is left after a power loss at each change of <paramref name="work"/>, with subsets of blocks whole, torn or lost.
     /// </summary>
-    private static IEnumerable<CrashableDisk> Crashes(Func<CrashableDisk> start, Action<CrashableDisk> work)
+    private static IEnumerable<BlockDisk> Crashes(Func<BlockDisk> start, Action<BlockDisk> work)
     {
         for (var crashAt = 0; ; crashAt++)
         {
@@ -369,7 +370,7 @@ public sealed class SuperblockFileTests
             {
                 if (changes++ == crashAt)
                 {
-                    throw new PowerLossException();
+                    throw new ProcessDiedException();
                 }
             };
             try
@@ -377,7 +378,7 @@ public sealed class SuperblockFileTests
                 work(disk);
                 yield break;
             }
-            catch (PowerLossException)
+            catch (ProcessDiedException)
             {
                 // The disk continues as the power loss left it.
             }

@@ -1,8 +1,9 @@
-using Paxos.Node.Disk;
-using Paxos.Node.Disk.Segments;
-using Paxos.Node.Disk.Storage;
+using Paxos.Disk;
+using Paxos.Disk.Segments;
+using Paxos.Disk.Storage;
 using Paxos.Protocol.Log;
 using Paxos.Protocol.Messages;
+using Paxos.Testing.Disks;
 
 namespace Paxos.Node.Tests.Disk;
 
@@ -18,7 +19,7 @@ public sealed class TrimTests
     [Fact]
     public void Only_whole_segments_go_and_never_the_last()
     {
-        var disk = new CrashableDisk();
+        var disk = new BlockDisk();
         var storage = Written(disk, groups: 9);
         var before = disk.List().Count(SegmentFile.IsSegment);
 
@@ -33,7 +34,7 @@ public sealed class TrimTests
     [Fact]
     public void What_the_deleted_segments_promised_stays_promised()
     {
-        var disk = new CrashableDisk();
+        var disk = new BlockDisk();
         Written(disk, groups: 9).Trim(new Slot(63));
 
         var again = Opened(disk.AfterKill(), out var votes);
@@ -46,7 +47,7 @@ public sealed class TrimTests
     [Fact]
     public void An_older_trim_changes_nothing()
     {
-        var storage = Written(new CrashableDisk(), groups: 9);
+        var storage = Written(new BlockDisk(), groups: 9);
         storage.Trim(new Slot(63));
         var superblock = storage.Superblock;
 
@@ -61,14 +62,14 @@ public sealed class TrimTests
     {
         for (var crashAt = 0; ; crashAt++)
         {
-            var disk = new CrashableDisk();
+            var disk = new BlockDisk();
             var storage = Written(disk, groups: 9);
             var changes = 0;
             disk.BeforeChange = (_, _) =>
             {
                 if (changes++ == crashAt)
                 {
-                    throw new PowerLossException();
+                    throw new ProcessDiedException();
                 }
             };
             try
@@ -77,7 +78,7 @@ public sealed class TrimTests
                 Assert.True(crashAt > 8);
                 return;
             }
-            catch (PowerLossException)
+            catch (ProcessDiedException)
             {
                 for (var folder = 0; folder <= disk.UnsyncedFolderChanges; folder++)
                 {
@@ -90,7 +91,7 @@ public sealed class TrimTests
     [Fact]
     public void A_journal_continues_after_a_trim_and_is_found_whole()
     {
-        var disk = new CrashableDisk();
+        var disk = new BlockDisk();
         var storage = Written(disk, groups: 9);
         storage.Trim(new Slot(63));
         for (var number = 10; number <= 15; number++)
@@ -106,7 +107,7 @@ public sealed class TrimTests
             votes.Select(vote => vote.Slot.Number).Where(slot => slot >= 100));
     }
 
-    private static void Check(CrashableDisk disk)
+    private static void Check(BlockDisk disk)
     {
         var storage = Opened(disk, out var votes);
         for (var number = 1; number <= 9; number++)
@@ -118,7 +119,7 @@ public sealed class TrimTests
         }
     }
 
-    private static RoleStorage Written(CrashableDisk disk, int groups)
+    private static RoleStorage Written(BlockDisk disk, int groups)
     {
         var storage = Opened(disk, out _);
         for (var number = 1; number <= groups; number++)
@@ -129,7 +130,7 @@ public sealed class TrimTests
         return storage;
     }
 
-    private static RoleStorage Opened(CrashableDisk disk, out List<VoteRecord> votes)
+    private static RoleStorage Opened(BlockDisk disk, out List<VoteRecord> votes)
     {
         var recovered = RoleStorage.Open(disk, Acceptor1, JournalBench.Options());
         Assert.Null(recovered.QuarantineReason);

@@ -1,6 +1,7 @@
-using Paxos.Node.Disk;
-using Paxos.Node.Disk.Journals;
-using Paxos.Node.Disk.Segments;
+using Paxos.Disk;
+using Paxos.Disk.Journals;
+using Paxos.Disk.Segments;
+using Paxos.Testing.Disks;
 using static Paxos.Node.Tests.Disk.JournalBench;
 
 namespace Paxos.Node.Tests.Disk;
@@ -18,7 +19,7 @@ public sealed class UnsyncedJournalTests
     [Fact]
     public void Nothing_is_synced()
     {
-        var disk = new CrashableDisk
+        var disk = new BlockDisk
         {
             BeforeChange = (operation, _) => Assert.DoesNotContain("sync", operation, StringComparison.Ordinal),
         };
@@ -38,7 +39,7 @@ public sealed class UnsyncedJournalTests
     [InlineData(6)]
     public void Damage_cuts_the_journal_there_and_the_rest_is_written_again(int damaged)
     {
-        var disk = new CrashableDisk();
+        var disk = new BlockDisk();
         using (var journal = Open(disk, Unsynced).Journal)
         {
             WriteAll(journal);
@@ -65,7 +66,7 @@ public sealed class UnsyncedJournalTests
     [Fact]
     public void Groups_left_behind_a_cut_are_not_read_as_following_a_new_one()
     {
-        var disk = new CrashableDisk();
+        var disk = new BlockDisk();
         using (var journal = Open(disk, Unsynced).Journal)
         {
             Append(journal, 1, 100);
@@ -84,7 +85,7 @@ public sealed class UnsyncedJournalTests
     [InlineData("segment-00000000000000000004", 3)]
     public void A_damaged_segment_header_cuts_the_journal_before_it(string name, int kept)
     {
-        var disk = new CrashableDisk();
+        var disk = new BlockDisk();
         using (var journal = Open(disk, Unsynced).Journal)
         {
             WriteAll(journal);
@@ -99,7 +100,7 @@ public sealed class UnsyncedJournalTests
     [Fact]
     public void A_full_disk_is_reported_until_space_is_freed()
     {
-        var disk = new CrashableDisk();
+        var disk = new BlockDisk();
         using var journal = Open(disk, Unsynced).Journal;
         disk.Capacity = disk.UsedBytes;
         Append(journal, 1, Large);

@@ -1,8 +1,9 @@
-using Paxos.Node.Disk;
-using Paxos.Node.Disk.Journals;
-using Paxos.Node.Disk.Segments;
+using Paxos.Disk;
+using Paxos.Disk.Journals;
+using Paxos.Disk.Segments;
 using Paxos.Protocol.Log;
 using Paxos.Protocol.Messages;
+using Paxos.Testing.Disks;
 using static Paxos.Node.Tests.Disk.JournalBench;
 
 namespace Paxos.Node.Tests.Disk;
@@ -11,7 +12,7 @@ namespace Paxos.Node.Tests.Disk;
 [Trait("Rule", "V2")]
 public sealed class VoteReaderTests : IDisposable
 {
-    private readonly CrashableDisk disk = new();
+    private readonly BlockDisk disk = new();
     private Journal journal;
 
     public VoteReaderTests() => journal = Open(disk).Journal;
@@ -107,8 +108,9 @@ public sealed class VoteReaderTests : IDisposable
     {
         WriteEach(first: 1, count: 1);
         var reader = new VoteReader(journal.Index, new JournalReadRequest(Slots(1, 1), int.MaxValue));
+        disk.Fault = ("open", Errno.EMFILE);
 
-        Assert.IsType<JournalReadFailed>(reader.Read(new FaultyDisk(disk) { Fault = ("open", Errno.EMFILE) }));
+        Assert.IsType<JournalReadFailed>(reader.Read(disk));
     }
 
     [Fact]
@@ -152,7 +154,7 @@ public sealed class VoteReaderTests : IDisposable
         var offset = SegmentHeader.DataOffset + ((group - 1) * Blocks.Size);
         if (damage == Damage.Unreadable)
         {
-            disk.UnreadableBlocks.Add((FirstSegment, offset / Blocks.Size));
+            disk.MakeUnreadable(FirstSegment, offset / Blocks.Size);
         }
         else
         {

@@ -1,7 +1,8 @@
 using Microsoft.Extensions.Time.Testing;
-using Paxos.Node.Disk.Journals;
+using Paxos.Disk.Journals;
 using Paxos.Node.Tests.Disk;
 using Paxos.Protocol;
+using Paxos.Testing.Disks;
 
 namespace Paxos.Node.Tests.EventLoop;
 
@@ -9,7 +10,7 @@ namespace Paxos.Node.Tests.EventLoop;
 internal sealed class HeldJournal(Action<IReadOnlyList<Envelope>> deliver, Action onReleased)
 {
     public JournalWriter Writer { get; } = new(
-        JournalBench.Open(new CrashableDisk()).Journal,
+        JournalBench.Open(new BlockDisk()).Journal,
         record => Assert.Fail($"a {record.GetType().Name} is for the superblock"),
         deliver,
         onReleased,

@@ -1,10 +1,11 @@
 using System.Buffers.Binary;
 using System.IO.Hashing;
-using Paxos.Node.Disk;
-using Paxos.Node.Disk.Journals;
-using Paxos.Node.Disk.Segments;
+using Paxos.Disk;
+using Paxos.Disk.Journals;
+using Paxos.Disk.Segments;
 using Paxos.Node.Tests.Disk;
 using Paxos.Parsers.Tests.Inputs;
+using Paxos.Testing.Disks;
 
 namespace Paxos.Parsers.Tests.Targets;
 
@@ -28,7 +29,7 @@ internal sealed class JournalTarget : ParserTarget
 
     public JournalTarget()
     {
-        var disk = new CrashableDisk();
+        var disk = new BlockDisk();
         using (var journal = JournalBench.Open(disk, Options(isSynced: true)).Journal)
         {
             for (var number = 1; number <= Groups; number++)
@@ -49,7 +50,7 @@ internal sealed class JournalTarget : ParserTarget
         var (variant, packed) = input is [var first, .. var rest] ? (first, rest) : ((byte)0, []);
         var isForged = (variant & 1) != 0;
         var options = Options(isSynced: (variant & 2) == 0);
-        var disk = new CrashableDisk();
+        var disk = new BlockDisk();
         foreach (var (name, segment) in names.Zip(ZeroRuns.Unpack(packed, names.Length * SegmentBytes).Chunk(SegmentBytes)))
         {
             // Both copies of the header are read whatever the length, and the disk in memory allows no read past a file's end.
@@ -77,7 +78,7 @@ internal sealed class JournalTarget : ParserTarget
     private static ReadOnlyMemory<byte>[] RecordsOf(int number) =>
         [.. Enumerable.Range(1, 1 + (number % 2)).Select(index => JournalBench.Record(number, 5 * index))];
 
-    private static void CheckOpened(CrashableDisk disk, JournalOptions options, JournalOpenResult.Opened opened, bool isForged)
+    private static void CheckOpened(BlockDisk disk, JournalOptions options, JournalOpenResult.Opened opened, bool isForged)
     {
         JournalBench.Found found;
         using (var journal = opened.Journal)

@@ -1,9 +1,10 @@
 using System.Buffers.Binary;
-using Paxos.Node.Disk.Storage;
+using Paxos.Disk.Storage;
 using Paxos.Node.Tests.Disk;
 using Paxos.Parsers.Tests.Inputs;
 using Paxos.Protocol.Encoding;
 using Paxos.Protocol.Snapshots;
+using Paxos.Testing.Disks;
 
 namespace Paxos.Parsers.Tests.Targets;
 
@@ -22,7 +23,7 @@ internal sealed class SnapshotFileTarget : ParserTarget
     protected override bool Read(byte[] input)
     {
         var (isForged, bytes) = input is [var first, .. var rest] ? (first % 2 == 1, rest) : (false, []);
-        var disk = new CrashableDisk();
+        var disk = new BlockDisk();
         disk.Create(Name).Write(0, isForged ? FitHash(bytes) : bytes);
         if (Parse<byte[], EncodingException>(() => ReadChunks(disk)) is not { } items)
         {
@@ -52,7 +53,7 @@ internal sealed class SnapshotFileTarget : ParserTarget
         return file;
     }
 
-    private static byte[] ReadChunks(CrashableDisk disk)
+    private static byte[] ReadChunks(BlockDisk disk)
     {
         using var file = SnapshotFile.Open(disk, Name);
         return [.. Enumerable.Range(0, file.Manifest.Chunks.Count).SelectMany(index => file.ReadChunk(index).Bytes.ToArray())];

@@ -4,6 +4,7 @@ using Paxos.Linearizability.ByRevision;
 using Paxos.Linearizability.Models;
 using Paxos.Protocol;
 using Paxos.Protocol.Store;
+using Paxos.Testing.Store;
 
 namespace Paxos.Processes.Load;
 

@@ -5,7 +5,7 @@ using static Paxos.Testing.Store.StoreTexts;
 namespace Paxos.Protocol.Tests.Store;
 
 /// <summary>
-/// Thousands of random operations on the store and on <see cref="NaiveStore"/>, which must agree on every answer.
+/// Thousands of random operations on the store and on <see cref="ModelStore"/>, which must agree on every answer.
 /// </summary>
 public class KeyValueStoreModelTests
 {
@@ -18,11 +18,11 @@ public class KeyValueStoreModelTests
     [InlineData(11)]
     [InlineData(12)]
     [InlineData(13)]
-    public void Every_answer_is_that_of_the_naive_store(ulong seed)
+    public void Every_answer_is_that_of_the_model(ulong seed)
     {
         var prng = new Prng(seed);
         var store = new KeyValueStore();
-        var model = new NaiveStore();
+        var model = new ModelStore();
         var any = new AnyOperation(prng, model);
         var answers = new SortedDictionary<string, int>();
         var time = 0L;
@@ -40,7 +40,7 @@ public class KeyValueStoreModelTests
 
             var answer = Line(store.Apply(operation));
 
-            Assert.Equal($"seed {seed}, step {step}: {model.Apply(operation)}", $"seed {seed}, step {step}: {answer}");
+            Assert.Equal($"step {step}: {Line(model.Execute(operation))}", $"step {step}: {answer}");
             Assert.Equal(model.Revision, store.Revision);
             Assert.Equal(model.CompactRevision, store.CompactRevision);
             store.CheckShape();
@@ -65,7 +65,7 @@ public class KeyValueStoreModelTests
     public void Pauses_change_no_answer_and_show_no_part_of_an_operation(int visitsPerStep)
     {
         var store = new KeyValueStore();
-        var model = new NaiveStore();
+        var model = new ModelStore();
         var any = new AnyOperation(new Prng(14), model);
         var pauses = 0;
         for (var step = 0; step < 2_000; step++)
@@ -76,12 +76,12 @@ public class KeyValueStoreModelTests
             for (; !work.IsCompleted; pauses++)
             {
                 var read = any.Next() is var drawn && OperationRules.IsReadOnly(drawn) ? drawn : Range("\0", "\0");
-                Assert.Equal(model.Apply(read), Line(store.Read(read)));
+                Assert.Equal(Line(model.Execute(read)), Line(store.Read(read)));
                 store.Budget.BeginStep(visitsPerStep);
                 store.Budget.Resume();
             }
 
-            Assert.Equal(model.Apply(operation), Line(work.GetResult()));
+            Assert.Equal(Line(model.Execute(operation)), Line(work.GetResult()));
             store.Sweep();
         }
 
@@ -102,10 +102,10 @@ public class KeyValueStoreModelTests
         Assert.Equal(0x6D9FC9CA4460CB21UL, LargeStoreTrace.Run(store));
     }
 
-    private static void AssertKeepsTheSame(KeyValueStore store, NaiveStore model)
+    private static void AssertKeepsTheSame(KeyValueStore store, ModelStore model)
     {
         var view = store.Snapshot();
-        Assert.Equal(model.Kept(), view.Export().Select(Line));
+        Assert.Equal(model.Kept().Select(Line), view.Export().Select(Line));
         Assert.Equal(model.Leases, view.Leases.Select(lease => lease.Id));
 
         var imported = Imports.ToStore(view.Metadata, view.Leases, view.ExportAll());

@@ -13,11 +13,11 @@ public sealed class OutlineTests
     [Theory]
     [InlineData(21)]
     [InlineData(22)]
-    public void An_outline_and_its_scans_give_the_result_of_the_naive_store(ulong seed)
+    public void An_outline_and_its_scans_give_the_result_of_the_model(ulong seed)
     {
         var prng = new Prng(seed);
         var store = new KeyValueStore();
-        var model = new NaiveStore();
+        var model = new ModelStore();
         var any = new AnyOperation(prng, model);
         var (outlines, withinRevision) = (0, 0);
         for (var step = 0; step < 2_000; step++)
@@ -36,7 +36,7 @@ public sealed class OutlineTests
                 Assert.InRange(OperationResultCodec.Encode(result).Length, usefulBytes + 1, long.MaxValue);
             }
 
-            Assert.Equal($"step {step}: {model.Apply(operation)}", $"step {step}: {Line(result)}");
+            Assert.Equal($"step {step}: {Line(model.Execute(operation))}", $"step {step}: {Line(result)}");
         }
 
         Assert.InRange(outlines, 100, int.MaxValue);

@@ -5,7 +5,7 @@ using Paxos.Protocol;
 using Paxos.Protocol.Learning;
 using Paxos.Protocol.Log;
 using Paxos.Protocol.Snapshots;
-using Paxos.Simulator.Disks;
+using Paxos.Testing.Disks;
 
 namespace Paxos.Simulator.Archiving;
 

@@ -1,6 +1,6 @@
 using Paxos.Backup.Format;
 using Paxos.Backup.Storage;
-using Paxos.Simulator.Disks;
+using Paxos.Testing.Disks;
 
 namespace Paxos.Simulator.Archiving;
 

@@ -1,4 +1,3 @@
-using Paxos.Linearizability.Models;
 using Paxos.Protocol;
 using Paxos.Protocol.Log;
 using Paxos.Protocol.Roles;

@@ -1,5 +1,6 @@
-using Paxos.Node.Disk;
+using Paxos.Disk;
 using Paxos.Protocol;
+using Paxos.Testing.Disks;
 
 namespace Paxos.Simulator.Disks;
 

@@ -1,7 +1,8 @@
 using System.Buffers.Binary;
 using System.Globalization;
 using System.IO.Hashing;
-using Paxos.Node.Disk;
+using Paxos.Disk;
+using Paxos.Testing.Disks;
 
 namespace Paxos.Simulator.Disks;
 

@@ -1,8 +1,9 @@
-using Paxos.Node.Disk;
-using Paxos.Node.Disk.Journals;
-using Paxos.Node.Disk.Storage;
+using Paxos.Disk;
+using Paxos.Disk.Journals;
+using Paxos.Disk.Storage;
 using Paxos.Protocol;
 using Paxos.Protocol.Messages;
+using Paxos.Testing.Disks;
 
 namespace Paxos.Simulator.Disks;
 

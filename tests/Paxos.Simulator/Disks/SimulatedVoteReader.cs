@@ -1,7 +1,8 @@
-using Paxos.Node.Disk;
-using Paxos.Node.Disk.Journals;
-using Paxos.Node.Disk.Segments;
+using Paxos.Disk;
+using Paxos.Disk.Journals;
+using Paxos.Disk.Segments;
 using Paxos.Protocol.Messages;
+using Paxos.Testing.Disks;
 
 namespace Paxos.Simulator.Disks;
 

@@ -2,6 +2,7 @@ using Paxos.Protocol;
 using Paxos.Protocol.Log;
 using Paxos.Simulator.Checkers;
 using Paxos.Simulator.Disks;
+using Paxos.Testing.Disks;
 
 namespace Paxos.Simulator.Faults;
 

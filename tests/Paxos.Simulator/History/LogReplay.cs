@@ -1,9 +1,9 @@
-using Paxos.Linearizability.Models;
 using Paxos.Protocol.Log;
 using Paxos.Protocol.Sessions;
 using Paxos.Protocol.Store;
 using Paxos.Protocol.Store.Codecs;
 using Paxos.Simulator.Checkers;
+using Paxos.Testing.Store;
 
 namespace Paxos.Simulator.History;
 
@@ -57,11 +57,11 @@ internal sealed class LogReplay
         var model = new ModelStore();
         foreach (var execution in executions)
         {
-            LeasesEnded += model.Pass(execution.Time).Count();
+            LeasesEnded += model.PassTime(execution.Time);
             model.Execute(Caller.Unwrap(OperationCodec.Decode(execution.Bytes)).Inner);
         }
 
-        LeasesEnded += model.Pass(ClusterTime).Count();
+        LeasesEnded += model.PassTime(ClusterTime);
         return model;
     }
 

@@ -1,7 +1,7 @@
 using System.Collections.Immutable;
 using System.Diagnostics;
 using Paxos.Protocol.Store;
-using static Paxos.Linearizability.Models.ModelStore;
+using static Paxos.Testing.Store.ModelStore;
 
 namespace Paxos.Simulator.History;
 

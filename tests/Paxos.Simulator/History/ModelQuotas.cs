@@ -1,6 +1,6 @@
-using Paxos.Linearizability.Models;
 using Paxos.Protocol.Store;
-using static Paxos.Linearizability.Models.ModelStore;
+using Paxos.Testing.Store;
+using static Paxos.Testing.Store.ModelStore;
 
 namespace Paxos.Simulator.History;
 

@@ -1,9 +1,9 @@
 using Paxos.Linearizability;
-using Paxos.Linearizability.Models;
 using Paxos.Protocol.Messages;
 using Paxos.Protocol.Roles;
 using Paxos.Protocol.Store;
-using static Paxos.Linearizability.Models.ModelStore;
+using Paxos.Testing.Store;
+using static Paxos.Testing.Store.ModelStore;
 
 namespace Paxos.Simulator.History;
 
@@ -24,13 +24,13 @@ internal sealed class QuotaChecker(Counters counters)
         var writes = entries.Where(entry => entry.Kind == RequestKind.Write).ToDictionary(entry => Text(entry.Bytes));
         foreach (var execution in replay.Executions)
         {
-            _ = store.Pass(execution.Time).Count();
+            store.PassTime(execution.Time);
             CheckWrite(quotas, writes.GetValueOrDefault(Text(execution.Bytes)) is { } entry && !settled.Contains(entry)
                 ? entry
                 : throw new ViolationException(Rule.ExactlyOnce, $"{execution.Key} is executed, and no open request is like it"));
         }
 
-        _ = store.Pass(replay.ClusterTime).Count();
+        store.PassTime(replay.ClusterTime);
         var expected = quotas.ToString();
         foreach (var learner in learners)
         {

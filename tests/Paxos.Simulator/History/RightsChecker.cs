@@ -1,8 +1,8 @@
 using Paxos.Linearizability;
-using Paxos.Linearizability.Models;
 using Paxos.Protocol.Messages;
 using Paxos.Protocol.Store;
-using static Paxos.Linearizability.Models.ModelStore;
+using Paxos.Testing.Store;
+using static Paxos.Testing.Store.ModelStore;
 
 namespace Paxos.Simulator.History;
 

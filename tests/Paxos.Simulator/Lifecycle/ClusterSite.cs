@@ -12,6 +12,7 @@ using Paxos.Simulator.Applications;
 using Paxos.Simulator.Features;
 using Paxos.Simulator.Health;
 using Paxos.Simulator.Lifecycle.Owning;
+using Paxos.Testing.Disks;
 
 namespace Paxos.Simulator.Lifecycle;
 
@@ -21,7 +22,7 @@ internal sealed class ClusterSite : ISite
     private readonly Region region;
     private readonly List<ClientNode> clients = [];
     private readonly List<ArchivingNode> archiving = [];
-    private readonly Dictionary<Disks.BlockDisk, LearnerDisk> folders = [];
+    private readonly Dictionary<BlockDisk, LearnerDisk> folders = [];
     private readonly LastingClaimChecker claims;
     private BackupException? restoreFailure;
 

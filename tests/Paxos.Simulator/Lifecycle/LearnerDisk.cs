@@ -1,5 +1,5 @@
 using Paxos.Backup.Writing;
-using Paxos.Node.Disk.Journals;
+using Paxos.Disk.Journals;
 using Paxos.Protocol;
 using Paxos.Protocol.Log;
 using Paxos.Protocol.Messages;

@@ -1,4 +1,4 @@
-namespace Paxos.Node.Disk;
+namespace Paxos.Disk;
 
 /// <summary>Planted ways to append that make light of a failure; see <see cref="Planted"/>.</summary>
 internal static class PlantedDisk

@@ -5,7 +5,7 @@ using static Paxos.Testing.Store.StoreTexts;
 namespace Paxos.Testing.Store;
 
 /// <summary>Random operations on few keys and few leases, so that they meet each other.</summary>
-public sealed class AnyOperation(Prng prng, NaiveStore model)
+public sealed class AnyOperation(Prng prng, ModelStore model)
 {
     public Operation Next() => prng.Next(0, 99) switch
     {
@@ -57,7 +57,7 @@ public sealed class AnyOperation(Prng prng, NaiveStore model)
         var key = Key();
         var field = (KeyField)prng.Next(1, 5);
         var isRevision = field is KeyField.CreateRevision or KeyField.ModRevision;
-        var number = isRevision && prng.Chance(0.7) ? model.ModRevision(key) : prng.Next(0, 8);
+        var number = isRevision && prng.Chance(0.7) ? ModRevision(key) : prng.Next(0, 8);
         return If(key, field, (Relation)prng.Next(0, 3), number, prng.Chance(0.8) ? "" : End());
     }
 
@@ -87,7 +87,7 @@ public sealed class AnyOperation(Prng prng, NaiveStore model)
     private CompareAndSetOperation CompareAndSet()
     {
         var key = Key();
-        var expected = prng.Chance(0.5) ? model.ModRevision(key) : Math.Max(Revision(), 0);
+        var expected = prng.Chance(0.5) ? ModRevision(key) : Math.Max(Revision(), 0);
         return StoreTexts.CompareAndSet(key, $"swapped {expected}", expected);
     }
 
@@ -101,6 +101,8 @@ public sealed class AnyOperation(Prng prng, NaiveStore model)
 
         return items;
     }
+
+    private long ModRevision(string key) => model.Living(Bytes(key))?.ModRevision ?? 0;
 
     private string Key() => prng.Next(0, 20) == 0 ? "values/" : $"k{prng.Next(0, 60)}";
 

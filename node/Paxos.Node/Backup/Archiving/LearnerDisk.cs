@@ -1,8 +1,8 @@
 using Paxos.Backup.Writing;
-using Paxos.Node.Disk;
-using Paxos.Node.Disk.Journals;
+using Paxos.Disk;
+using Paxos.Disk.Journals;
+using Paxos.Disk.Segments;
 using Paxos.Node.Disk.Linux;
-using Paxos.Node.Disk.Segments;
 using Paxos.Protocol.Log;
 using Paxos.Protocol.Messages;
 using Paxos.Protocol.Roles;

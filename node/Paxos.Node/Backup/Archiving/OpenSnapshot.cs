@@ -1,6 +1,6 @@
 using Paxos.Backup.Writing;
-using Paxos.Node.Disk;
-using Paxos.Node.Disk.Storage;
+using Paxos.Disk;
+using Paxos.Disk.Storage;
 using Paxos.Protocol.Encoding;
 using Paxos.Protocol.Log;
 using Paxos.Protocol.Snapshots;

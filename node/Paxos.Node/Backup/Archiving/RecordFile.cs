@@ -1,5 +1,5 @@
 using System.IO.Hashing;
-using Paxos.Node.Disk;
+using Paxos.Disk;
 
 namespace Paxos.Node.Backup.Archiving;
 

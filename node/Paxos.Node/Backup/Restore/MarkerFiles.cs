@@ -1,4 +1,4 @@
-using Paxos.Node.Disk;
+using Paxos.Disk;
 
 namespace Paxos.Node.Backup.Restore;
 

@@ -4,7 +4,7 @@ using Paxos.Backup.Etcd;
 using Paxos.Backup.Origins;
 using Paxos.Backup.Reading;
 using Paxos.Backup.Storage;
-using Paxos.Node.Disk;
+using Paxos.Disk;
 using Paxos.Node.Disk.Linux;
 using Paxos.Node.Settings;
 using Paxos.Node.Settings.Etcd;

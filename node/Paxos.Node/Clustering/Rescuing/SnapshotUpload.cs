@@ -2,6 +2,7 @@ using Grpc.Core;
 using Paxos.Api.Backups;
 using Paxos.Api.Files;
 using Paxos.Api.Network;
+using Paxos.Disk;
 using Paxos.Node.Backup.Restore;
 using Paxos.Node.ClientApi;
 using Paxos.Node.Disk.Linux;
@@ -112,7 +113,7 @@ internal sealed class SnapshotUpload(AdminRelay relay, RoleReader reader, NodeOp
                 throw Failure(StatusCode.DataLoss, $"The upload lacks the size or the hash of {Path.GetFileName(path)}. Send that file.");
             }
         }
-        catch (Exception failure) when (failure is IOException or UnauthorizedAccessException or Disk.DiskException)
+        catch (Exception failure) when (failure is IOException or UnauthorizedAccessException or DiskException)
         {
             throw Failure(
                 StatusCode.FailedPrecondition,

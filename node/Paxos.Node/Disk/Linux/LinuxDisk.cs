@@ -1,5 +1,6 @@
 using Microsoft.Win32.SafeHandles;
 using Paxos.Api.Files;
+using Paxos.Disk;
 
 namespace Paxos.Node.Disk.Linux;
 

@@ -1,4 +1,5 @@
 using Paxos.Backup.Etcd;
+using Paxos.Disk;
 using Paxos.Node.Settings.Etcd;
 
 namespace Paxos.Node.Disk.Linux;

@@ -1,5 +1,6 @@
-using Paxos.Node.Disk.Segments;
-using Paxos.Node.Disk.Storage;
+using Paxos.Disk;
+using Paxos.Disk.Segments;
+using Paxos.Disk.Storage;
 using Paxos.Node.Settings;
 using Paxos.Protocol;
 

@@ -1,6 +1,7 @@
 using System.Collections.Concurrent;
 using System.Runtime.InteropServices;
 using Microsoft.Win32.SafeHandles;
+using Paxos.Disk;
 
 namespace Paxos.Node.Disk.Linux;
 

@@ -1,3 +1,4 @@
+using Paxos.Disk;
 using Paxos.Protocol;
 
 namespace Paxos.Node.Disk.Threads;

@@ -1,4 +1,5 @@
-using Paxos.Node.Disk.Journals;
+using Paxos.Disk;
+using Paxos.Disk.Journals;
 using Paxos.Node.Disk.Linux;
 
 namespace Paxos.Node.Disk.Threads;

@@ -1,3 +1,5 @@
+using Paxos.Disk;
+
 namespace Paxos.Node.Disk.Threads;
 
 /// <summary>A disk whose calls are monitored while they are in flight.</summary>

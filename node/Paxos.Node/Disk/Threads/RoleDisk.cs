@@ -1,7 +1,8 @@
-using Paxos.Node.Disk.Journals;
+using Paxos.Disk;
+using Paxos.Disk.Journals;
+using Paxos.Disk.Segments;
+using Paxos.Disk.Storage;
 using Paxos.Node.Disk.Linux;
-using Paxos.Node.Disk.Segments;
-using Paxos.Node.Disk.Storage;
 using Paxos.Protocol;
 using Paxos.Protocol.Log;
 using Paxos.Protocol.Messages;

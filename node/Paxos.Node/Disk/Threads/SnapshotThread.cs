@@ -1,4 +1,5 @@
-using Paxos.Node.Disk.Storage;
+using Paxos.Disk;
+using Paxos.Disk.Storage;
 using Paxos.Protocol;
 using Paxos.Protocol.Messages;
 

@@ -1,6 +1,7 @@
 using System.Collections.Concurrent;
-using Paxos.Node.Disk.Journals;
-using Paxos.Node.Disk.Segments;
+using Paxos.Disk;
+using Paxos.Disk.Journals;
+using Paxos.Disk.Segments;
 using Paxos.Protocol;
 using Paxos.Protocol.Messages;
 

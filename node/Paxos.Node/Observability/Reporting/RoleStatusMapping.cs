@@ -1,5 +1,5 @@
+using Paxos.Disk.Journals;
 using Paxos.Node.ClientApi.Requests;
-using Paxos.Node.Disk.Journals;
 using Paxos.Node.Disk.Threads;
 using Paxos.Node.Telemetry;
 using Paxos.Protocol.Log;

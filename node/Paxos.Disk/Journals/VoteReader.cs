@@ -1,0 +1,106 @@
+using Paxos.Disk.Segments;
+using Paxos.Protocol;
+using Paxos.Protocol.Log;
+using Paxos.Protocol.Messages;
+
+namespace Paxos.Disk.Journals;
+
+/// <summary>
+/// Reads an acceptor's votes for a range of slots from its journal. A slot may have several records: the last one wins, and a damaged group
+/// (group commit) invalidates the earlier ones (rule V2 in protocol.md). Only one group and the response are in memory at a time.
+/// </summary>
+internal sealed class VoteReader
+{
+    private readonly JournalReadRequest request;
+    private readonly IReadOnlyList<JournalExtent> extents;
+    private readonly SlotMap<Vote> votes = new();
+    private readonly SlotSet faultySlots = new();
+    private SlotRange coveredSlots;
+    private long responseBytes;
+
+    /// <summary>Looks up where the slots are; what is written later is not read.</summary>
+    public VoteReader(JournalIndex index, JournalReadRequest request)
+    {
+        this.request = request;
+        coveredSlots = request.Slots;
+        extents = index.Find(coveredSlots);
+    }
+
+    /// <returns>A <see cref="JournalReadResponse"/>, or <see cref="JournalReadFailed"/>.</returns>
+    /// <exception cref="DiskException">The disk fails other than by single blocks: the process must exit.</exception>
+    public Message Read(IDisk disk)
+    {
+        try
+        {
+            foreach (var group in ExtentReader.Read(disk, extents, summary => summary.Overlaps(coveredSlots)))
+            {
+                Add(group);
+            }
+        }
+        catch (DiskException failure) when (failure.IsTransient)
+        {
+            return new JournalReadFailed(failure.Message);
+        }
+
+        return new JournalReadResponse(
+            coveredSlots,
+            [.. votes.From(coveredSlots.First).Select(entry => entry.Value)],
+            [.. faultySlots.Between(coveredSlots.First, coveredSlots.Last)]);
+    }
+
+    private void Add(RecoveredGroup group)
+    {
+        if (group is RecoveredGroup.Intact intact)
+        {
+            foreach (var record in intact.Records)
+            {
+                if (ToVote(RecordCodec.Decode(record)) is { } vote && coveredSlots.Contains(vote.Slot))
+                {
+                    // Copy the batch, because a reference into the group's buffer would keep the whole group in memory.
+                    Set(intact.Records.Count == 1 ? vote : vote with { Batch = Batch.Decode(vote.Batch.Bytes.ToArray()) });
+                }
+            }
+        }
+        else if (group.Summary.Slots is { } slots)
+        {
+            MarkFaulty(slots);
+        }
+    }
+
+    private static Vote? ToVote(DurableRecord record) => record switch
+    {
+        VoteRecord vote => new Vote(vote.Slot, vote.Ballot, vote.Batch, IsChosen: false),
+        ChosenRecord chosen => new Vote(chosen.Slot, Ballot.Zero, chosen.Batch, IsChosen: true),
+        _ => null,
+    };
+
+    private void Set(Vote vote)
+    {
+        Remove(vote.Slot);
+        votes.Set(vote.Slot, vote);
+        faultySlots.Remove(vote.Slot);
+        responseBytes += vote.Batch.Bytes.Length;
+
+        // Over the size limit, drop the highest slots and narrow the range that the response covers.
+        while (responseBytes > request.BytesMax && votes.Count > 1)
+        {
+            coveredSlots = new SlotRange(coveredSlots.First, votes.Highest.Previous);
+            Remove(votes.Highest);
+        }
+    }
+
+    private void MarkFaulty(SlotRange slots)
+    {
+        faultySlots.Add(slots);
+        foreach (var (slot, _) in votes.From(slots.First).TakeWhile(entry => entry.Slot <= slots.Last).ToList())
+        {
+            Remove(slot);
+        }
+    }
+
+    private void Remove(Slot slot)
+    {
+        responseBytes -= votes.Find(slot)?.Batch.Bytes.Length ?? 0;
+        votes.Remove(slot);
+    }
+}
