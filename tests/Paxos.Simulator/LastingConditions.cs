@@ -1,4 +1,5 @@
 using Paxos.Protocol.Links;
+using Paxos.Protocol.Messages;
 using Paxos.Simulator.Faults;
 
 namespace Paxos.Simulator;
@@ -106,7 +107,7 @@ internal sealed class LastingConditions
     private bool IsNarrow(Parcel parcel) => rates.LinkBytesPerMillisecond > 0 && sites[parcel.Source] != sites[parcel.Target];
 
     private (int From, int To, object Key)? FindKey(Parcel parcel) =>
-        IsNarrow(parcel) && parcel.Bytes.Length >= Lanes.LongBytes && Lanes.KeyOf(parcel.Envelope) is { } key
+        IsNarrow(parcel) && parcel.Bytes.Length >= Lanes.LongBytes && MessageLanes.KeyOf(parcel.Envelope) is { } key
             ? (parcel.Source, parcel.Target, key)
             : null;
 }

@@ -11,7 +11,7 @@ namespace Paxos.Simulator;
 internal static class RoleFactory
 {
     /// <summary>The role's object for a new incarnation.</summary>
-    public static BaseNode Make(Role role, NodeContext context, Prng random, bool carriesGossip) => role switch
+    public static BaseNode Make(Role role, ServingContext context, Prng random, bool carriesGossip) => role switch
     {
         Role.Proposer => new Proposer(context, random, carriesGossip),
         Role.Acceptor => new Acceptor(context, random, carriesGossip),

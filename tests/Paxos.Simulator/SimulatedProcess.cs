@@ -126,7 +126,7 @@ internal sealed class SimulatedProcess
         Membership = RoleFactory.MakeMembership(Plan, Version, world.Topology, bootNonce, new Prng(random.NextBits()));
         Seeds = world.Faults.FirstSettings ? world.Topology.Acceptors : world.PresentAcceptors;
         var isJoinOnly = world.Topology.Spares > 0 && (world.Checkers.Formed is not null || !Seeds.Contains(Name));
-        var context = new NodeContext(
+        var context = new ServingContext(
             Name,
             bootNonce,
             new DiskId(random.NextBits(), random.NextBits()),

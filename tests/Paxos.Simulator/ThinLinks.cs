@@ -51,7 +51,7 @@ internal sealed class ThinLinks
         }
 
         var connection = connections[parcel.Source, parcel.Target] ??= new Connection(parcel.Source, parcel.Target);
-        var lane = Lanes.Of(parcel.Envelope.Message, parcel.Bytes.Length);
+        var lane = MessageLanes.Of(parcel.Envelope.Message, parcel.Bytes.Length);
         var isAdded = connection.Sender.TryAdd(lane, parcel.Envelope, parcel.Bytes, NowAt(parcel.Source));
         world.Counters.RepetitionsDropped += isAdded ? 0 : 1;
         if (parcel.Envelope.Message is Confirm or Heartbeat)
@@ -144,7 +144,7 @@ internal sealed class ThinLinks
 
         public int To { get; }
 
-        public LinkSender Sender { get; } = new();
+        public LinkSender Sender { get; } = new(MessageLanes.KeyOf);
 
         public Reassembly Fragments { get; } = new(int.MaxValue);
 

@@ -96,7 +96,7 @@ internal sealed partial class FormerClusterGuard(
     }
 
     private static string NamesOf(IEnumerable<FormerMember> oldMembers) =>
-        Remedy.JoinNames([.. oldMembers.Select(caller => caller.Name)], "and");
+        NameList.Join([.. oldMembers.Select(caller => caller.Name)], "and");
 
     private static string DescribeRestore(IReadOnlyList<FormerMember> oldMembers) =>
         $"this member has a restored folder, and the cluster from before the restore still runs at {NamesOf(oldMembers)}; stop each, and "

@@ -30,6 +30,7 @@ internal sealed class RoleFactory
     private readonly Membership membership;
     private readonly NodeMeters meters;
     private readonly LocalRoles localRoles = new();
+    private readonly LocalStore localStore = new();
 
     // A random id for this run of the process.
     private readonly ulong incarnation = RandomSeeds.Next() & 0xFFFF_FFFF_FFFF;
@@ -180,7 +181,7 @@ internal sealed class RoleFactory
 
     private BaseNode CreateRole(Role role, DiskId disk, bool carriesGossip, ValueFolder? valueFolder = null)
     {
-        var context = new NodeContext(
+        var context = new ServingContext(
             options.Name,
             incarnation,
             disk,
@@ -190,6 +191,7 @@ internal sealed class RoleFactory
             options.Memory.ApplyTo(options.Protocol) with { StartReading = startReading })
         {
             LocalRoles = localRoles,
+            LocalStore = localStore,
             Links = Links,
             ValueFiles = valueFolder,
             ReadDate = meters.Clock.ReadDate,

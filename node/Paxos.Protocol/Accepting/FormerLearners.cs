@@ -25,7 +25,7 @@ internal sealed class FormerLearners(BaseNode node)
 
     /// <summary>What the acceptor says of them; null if there is none.</summary>
     public string? Obstacle => List() is [var first, ..] former
-        ? $"{Health.Remedy.JoinNames([.. former.Select(it => it.Name)], "and")} may have the only data of cluster {first.ClusterId:x16}; "
+        ? $"{NameList.Join([.. former.Select(it => it.Name)], "and")} may have the only data of cluster {first.ClusterId:x16}; "
             + "to save it, run paxosctl rescue plan; if a new cluster is intended, move the data folder of each such learner aside"
         : null;
 

@@ -15,7 +15,7 @@ internal sealed record VoteChunk(SlotRange Covers, IReadOnlyList<Vote> Votes, IR
 /// memory: all votes not known to be chosen, and a bounded number of chosen ones (rule V1 in protocol.md). For older votes only the slot
 /// numbers are kept. A journal read loads them into a temporary cache of pages.
 /// </summary>
-internal sealed class VoteLog(ProtocolOptions options)
+internal sealed class VoteLog(ConsensusOptions options)
 {
     // The memory overhead of a vote, in addition to the bytes of its batch.
     private const int VoteOverheadBytes = 256;

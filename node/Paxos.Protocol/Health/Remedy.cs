@@ -15,15 +15,10 @@ internal static class Remedy
         var steps = missing
             .DistinctBy(node => node.Name)
             .GroupBy(node => FindStep(node.Kind, canReplace))
-            .Select(group => $"{group.Key.Before} {JoinNames([.. group.Select(NameOf)], conjunction)}{group.Key.After}")
+            .Select(group => $"{group.Key.Before} {NameList.Join([.. group.Select(NameOf)], conjunction)}{group.Key.After}")
             .ToList();
         return string.Join($", {conjunction} ", steps);
     }
-
-    /// <summary>The names as a list in a sentence, with a conjunction before the last one.</summary>
-    public static string JoinNames(IReadOnlyList<string> names, string conjunction) => names.Count < 2
-        ? string.Concat(names)
-        : $"{string.Join(", ", names.SkipLast(1))} {conjunction} {names[^1]}";
 
     private static string NameOf(MissingNode node) =>
         node.Condition?.Duration is { } time ? $"{node.Name} (no response for {time})" : node.Name;

@@ -48,7 +48,7 @@ internal static class SlowMembers
     {
         if (facts.FindReporters(health => health.IsLearnerBusy).Select(member => member.Name).Take(NamesMax).ToList() is [_, ..] busy)
         {
-            yield return $"a long write is being applied on {Remedy.JoinNames(busy, "and")}";
+            yield return $"a long write is being applied on {NameList.Join(busy, "and")}";
         }
         else if (facts.Learner is (var learner, >= LagMilliseconds and var lag))
         {
@@ -84,6 +84,6 @@ internal static class SlowMembers
     private static string List(List<(string Name, double Milliseconds)> slow, string metricName)
     {
         var names = slow.Take(NamesMax).Select(member => $"{member.Name} ({metricName} {Format(member.Milliseconds)})").ToList();
-        return Remedy.JoinNames(slow.Count > NamesMax ? [.. names, $"{slow.Count - NamesMax} more"] : names, "and");
+        return NameList.Join(slow.Count > NamesMax ? [.. names, $"{slow.Count - NamesMax} more"] : names, "and");
     }
 }

@@ -16,7 +16,7 @@ namespace Paxos.Protocol.Learning;
 /// two differ, it discards the buffered batches and fetches them again.
 /// </remarks>
 internal sealed class BatchApplier(
-    BaseNode node,
+    ServingNode node,
     AppliedState state,
     LearnWindow window,
     SnapshotWriter snapshots,

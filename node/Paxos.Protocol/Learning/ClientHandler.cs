@@ -14,7 +14,7 @@ internal sealed class ClientHandler
     private readonly ReadQueue reads;
 
     public ClientHandler(
-        BaseNode node,
+        ServingNode node,
         AppliedState state,
         LearnWindow window,
         ValueStorage values,
@@ -32,7 +32,7 @@ internal sealed class ClientHandler
         Responder = new QueryResponder(node, state, values, readGate);
         reads = new ReadQueue(node, state, new RightsHorizon(state, window), Responder);
         Watches = new WaitingWatches(node, state, readGate, Responder);
-        node.Context.LocalRoles.AddStore(() => state.Machine.Store.Sizes);
+        node.Context.LocalStore.FindSizes = () => state.Machine.Store.Sizes;
     }
 
     public Subscriptions Subscriptions { get; }

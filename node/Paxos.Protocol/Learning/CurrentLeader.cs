@@ -5,7 +5,7 @@ using Paxos.Protocol.Nodes;
 namespace Paxos.Protocol.Learning;
 
 /// <summary>Tracks which proposer leads, from the messages that this learner receives, and sends it progress reports.</summary>
-internal sealed class CurrentLeader(BaseNode node, AppliedState state)
+internal sealed class CurrentLeader(ServingNode node, AppliedState state)
 {
     private Instant lastContactAt;
     private Instant nextReportAt;

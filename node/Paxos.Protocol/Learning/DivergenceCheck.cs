@@ -9,7 +9,7 @@ namespace Paxos.Protocol.Learning;
 /// Detects state divergence by comparing this learner's hashes with those that other learners report (rule T4 in protocol.md). Two learners
 /// that differ cannot know which is right, so both stop. A learner continues if most of the others agree with it.
 /// </summary>
-internal sealed class DivergenceCheck(BaseNode node, AppliedState state)
+internal sealed class DivergenceCheck(ServingNode node, AppliedState state)
 {
     // After a mismatch, wait this many report rounds for the learners that have not been compared yet.
     private const int ReportRounds = 3;

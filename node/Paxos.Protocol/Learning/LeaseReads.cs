@@ -9,7 +9,8 @@ namespace Paxos.Protocol.Learning;
 /// Serves a lease's time to live as a linearizable read. The store's own time stands still between batches, so the remaining seconds are
 /// counted by the leader's clock, which comes with the read index (rule C5 in protocol.md).
 /// </summary>
-internal sealed class LeaseReads(BaseNode node, AppliedState state, ViewTable views, Action<ViewQuery, OperationResult?, ViewWork?> respond)
+internal sealed class LeaseReads(
+    ServingNode node, AppliedState state, ViewTable views, Action<ViewQuery, OperationResult?, ViewWork?> respond)
 {
     // A learner of version 0.8 answers with the same code, and the client node then asks through the log.
     private static readonly FailedResult NoClock = new(StoreError.Malformed, "A time to live is read only with the leader's clock.");

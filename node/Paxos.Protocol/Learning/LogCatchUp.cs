@@ -15,7 +15,7 @@ namespace Paxos.Protocol.Learning;
 /// the buffer of batches that are not applied yet.
 /// </remarks>
 internal sealed class LogCatchUp(
-    BaseNode node, AppliedState state, LearnWindow window, BatchApplier applier, SnapshotWriter snapshots, CurrentLeader leader)
+    ServingNode node, AppliedState state, LearnWindow window, BatchApplier applier, SnapshotWriter snapshots, CurrentLeader leader)
 {
     // Sources are tried in this order: each other learner, one acceptor, all acceptors at once. This counts the last two.
     private const int AcceptorSources = 2;

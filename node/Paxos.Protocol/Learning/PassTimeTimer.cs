@@ -10,7 +10,7 @@ namespace Paxos.Protocol.Learning;
 /// periodically, because a new leader resumes the clock from the last batch's timestamp, and the time since that batch would prolong every
 /// lease (rule C3 in protocol.md). Only the leader's timestamp on the batch decides expiry (rule M3).
 /// </summary>
-internal sealed class PassTimeTimer(BaseNode node, AppliedState state, SnapshotWriter snapshots)
+internal sealed class PassTimeTimer(ServingNode node, AppliedState state, SnapshotWriter snapshots)
 {
     // Each batch costs every acceptor a sync, so a distant end is approached in longer steps. In its last minute they are the shortest.
     private const int IntervalsPerLease = 120;

@@ -12,7 +12,7 @@ namespace Paxos.Protocol.Learning;
 /// <summary>
 /// Executes reads that are ready: small ones inline, large ones on a worker thread, from a view (a point-in-time image of the store).
 /// </summary>
-internal sealed class QueryResponder(BaseNode node, AppliedState state, ValueStorage values, ReadGate gate)
+internal sealed class QueryResponder(ServingNode node, AppliedState state, ValueStorage values, ReadGate gate)
 {
     private readonly ViewTable views = new(node.Options.Views, node.Random);
 

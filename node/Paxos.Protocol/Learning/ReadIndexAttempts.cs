@@ -7,7 +7,7 @@ namespace Paxos.Protocol.Learning;
 /// releases exactly the reads that arrived before its request was sent (rule Q1 in protocol.md). Reads are numbered from 1 in order of
 /// arrival.
 /// </summary>
-internal sealed class ReadIndexAttempts(BaseNode node)
+internal sealed class ReadIndexAttempts(ServingNode node)
 {
     // Bounds the outstanding requests. At the longest retry timeout, the oldest request is 25 s old when it is dropped.
     private const int AttemptsMax = 64;

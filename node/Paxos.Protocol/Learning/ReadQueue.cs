@@ -15,7 +15,7 @@ namespace Paxos.Protocol.Learning;
 /// Reads are numbered in order of arrival. A read index releases the reads up to the last one that had arrived when it was requested. Later
 /// reads wait for the next read index.
 /// </remarks>
-internal sealed class ReadQueue(BaseNode node, AppliedState state, RightsHorizon horizon, QueryResponder responder)
+internal sealed class ReadQueue(ServingNode node, AppliedState state, RightsHorizon horizon, QueryResponder responder)
 {
     private readonly ReadIndexAttempts attempts = new(node);
     private readonly Queue<(NodeId Client, Query Query)> awaitingReadIndex = new();

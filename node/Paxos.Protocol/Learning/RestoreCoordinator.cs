@@ -15,7 +15,7 @@ namespace Paxos.Protocol.Learning;
 /// a later snapshot from another learner (rule O2). In type names, "origin" is the restore source; a "spill" writes large values to disk
 /// during the load. A learner with only an archive loads nothing, but waits until its host has found no current history there (rule O3).
 /// </summary>
-internal sealed class RestoreCoordinator(BaseNode node, AppliedState state, SnapshotWriter snapshots, ValueStorage values)
+internal sealed class RestoreCoordinator(ServingNode node, AppliedState state, SnapshotWriter snapshots, ValueStorage values)
 {
     private OriginLoaded? loadedState;
 

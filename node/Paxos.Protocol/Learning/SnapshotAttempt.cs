@@ -8,7 +8,7 @@ namespace Paxos.Protocol.Learning;
 
 /// <summary>One attempt to write a snapshot file, from its creation until the last chunk is handed to the host (the I/O layer).</summary>
 /// <param name="number">Distinguishes the host's responses for this file from late ones for earlier files; 0 before the first file.</param>
-internal sealed class SnapshotAttempt(BaseNode node, ulong number, Slot slot)
+internal sealed class SnapshotAttempt(ServingNode node, ulong number, Slot slot)
 {
     private bool isAbandoned;
     private int pendingChunkWrites;

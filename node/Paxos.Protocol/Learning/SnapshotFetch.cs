@@ -10,7 +10,7 @@ namespace Paxos.Protocol.Learning;
 /// Downloads the chunks of one snapshot from other learners. Every learner that offers the same snapshot is a source. If a source is lost,
 /// the download resumes from another one.
 /// </summary>
-internal sealed class SnapshotFetch(BaseNode node, SnapshotManifest manifest, SnapshotValues values)
+internal sealed class SnapshotFetch(ServingNode node, SnapshotManifest manifest, SnapshotValues values)
 {
     // Large values are not in the chunks. Locate looks each of them up in this learner's own value files.
     private readonly SnapshotDecoder decoder =

@@ -8,7 +8,7 @@ using Paxos.Protocol.Store.Values;
 namespace Paxos.Protocol.Learning;
 
 /// <summary>Loads a snapshot from the learner's own disk at startup.</summary>
-internal sealed class SnapshotRecovery(BaseNode node, AppliedState state, ValueStorage values)
+internal sealed class SnapshotRecovery(ServingNode node, AppliedState state, ValueStorage values)
 {
     private SnapshotDecoder? decoder;
     private int nextAddressIndex;

@@ -12,7 +12,7 @@ namespace Paxos.Protocol.Learning;
 /// protocol.md), and serves its own newest one to others.
 /// </summary>
 internal sealed class SnapshotTransfer(
-    BaseNode node, AppliedState state, LearnWindow window, SnapshotWriter writer, RestoreCoordinator restore, BatchGate gate)
+    ServingNode node, AppliedState state, LearnWindow window, SnapshotWriter writer, RestoreCoordinator restore, BatchGate gate)
 {
     // Snapshots that could not be decoded although every chunk matched its hash. They are very rare, so only a few are remembered.
     private const int UnusableSnapshotsMax = 16;

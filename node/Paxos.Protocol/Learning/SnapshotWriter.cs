@@ -17,7 +17,7 @@ namespace Paxos.Protocol.Learning;
 /// a part, and passes full chunks to the host. <c>SealIfReady</c> has the file synced and renamed, once the value files are durable.
 /// <c>OnWritten</c> makes it the newest snapshot, and trims (deletes) this learner's log up to the previous one.
 /// </remarks>
-internal sealed class SnapshotWriter(BaseNode node, AppliedState state, DivergenceCheck divergence, ValueStorage values)
+internal sealed class SnapshotWriter(ServingNode node, AppliedState state, DivergenceCheck divergence, ValueStorage values)
 {
     private readonly SnapshotSchedule schedule = new(node.Options.SnapshotSlots, node.Options.SnapshotBytes);
     private readonly ReplayCost replay = new(node.Options.ReplayVisitsMax);

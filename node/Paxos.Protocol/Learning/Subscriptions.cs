@@ -17,7 +17,7 @@ namespace Paxos.Protocol.Learning;
 /// node that moves to another learner can get the responses that it missed. An incarnation is one run of a client node's process; the
 /// generation rises each time that it chooses a learner.
 /// </remarks>
-internal sealed class Subscriptions(BaseNode node, AppliedState state) : IResultReceiver
+internal sealed class Subscriptions(ServingNode node, AppliedState state) : IResultReceiver
 {
     // Further client nodes are not registered until a subscription expires.
     private const int ClientsMax = 1_024;

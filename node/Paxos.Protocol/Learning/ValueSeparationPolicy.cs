@@ -15,7 +15,7 @@ namespace Paxos.Protocol.Learning;
 /// Regular snapshots are triggered by writes. Without the extra ones, a learner that is idle or has a full disk would never free those
 /// files.
 /// </remarks>
-internal sealed class ValueSeparationPolicy(BaseNode node, AppliedState state, ValueStorage values, SnapshotWriter snapshots)
+internal sealed class ValueSeparationPolicy(ServingNode node, AppliedState state, ValueStorage values, SnapshotWriter snapshots)
 {
     // Only a snapshot saves the addresses of fetched values. So an idle learner takes one after it has appended this many times the bytes
     // that normally trigger a snapshot.

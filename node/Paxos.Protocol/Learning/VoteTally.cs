@@ -9,7 +9,7 @@ namespace Paxos.Protocol.Learning;
 /// the acceptor in this process, and advances the watermark (commit index) over the slots with a quorum (rule L6 in protocol.md). Lost
 /// votes are not resent: the learner then waits for the leader's own watermark.
 /// </summary>
-internal sealed class VoteTally(BaseNode node, LearnWindow window)
+internal sealed class VoteTally(ServingNode node, LearnWindow window)
 {
     private readonly SlotMap<Tally> tallies = new();
     private Ballot ballot;

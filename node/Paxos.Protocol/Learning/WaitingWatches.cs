@@ -16,7 +16,7 @@ namespace Paxos.Protocol.Learning;
 /// single response and is then removed. A "change" is a watch event. <c>gate</c> delays a response until the large values in its events are
 /// loaded from disk.
 /// </remarks>
-internal sealed class WaitingWatches(BaseNode node, AppliedState state, ReadGate gate, QueryResponder responder)
+internal sealed class WaitingWatches(ServingNode node, AppliedState state, ReadGate gate, QueryResponder responder)
 {
     // How many budgets the reads after one batch may spend together.
     private const long NotifyingSteps = 4;

@@ -7,7 +7,8 @@ namespace Paxos.Protocol.Links;
 /// their long messages are cut into fragments (rule Q9 in protocol.md). The repetition of a long message that has not arrived yet is
 /// dropped (rule Q8). The caller bounds the lanes.
 /// </summary>
-internal sealed class LinkSender
+/// <param name="keyOf">A value that is equal for a message and its repetition; null if repetitions of it are not recognised.</param>
+internal sealed class LinkSender(Func<Envelope, object?> keyOf)
 {
     /// <summary>A delay is remembered after its message has arrived, so that the response has its usual time from then on.</summary>
     public const long DelayMemoryMilliseconds = 1_000;
@@ -49,7 +50,7 @@ internal sealed class LinkSender
     /// <returns>False if the message repeats one that is queued or under way.</returns>
     public bool TryAdd(Lane lane, Envelope envelope, GatherList encoded, Instant now)
     {
-        var key = encoded.Length >= Lanes.LongBytes ? Lanes.KeyOf(envelope) : null;
+        var key = encoded.Length >= Lanes.LongBytes ? keyOf(envelope) : null;
         if (key is not null && !keysUnderWay.Add(key))
         {
             return false;

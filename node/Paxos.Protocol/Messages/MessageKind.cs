@@ -1,6 +1,6 @@
 namespace Paxos.Protocol.Messages;
 
-/// <summary>The first byte of an encoded message. Each group has a range of numbers, by which the codec finds its reader.</summary>
+/// <summary>The first byte of an encoded message. The kinds of all roles are in this one list, so that no number is given twice.</summary>
 internal enum MessageKind : byte
 {
     // Forming, finding the cluster, and electing a leader.

@@ -3,8 +3,8 @@ using Paxos.Protocol.Log;
 namespace Paxos.Protocol.Messages;
 
 /// <summary>
-/// Which roles send which messages (rule N3 in protocol.md). A certificate proves the sender's role, and this table limits what that role
-/// can do: a client node cannot lead, and a learner cannot vote.
+/// Which roles send which messages of consensus (rule N3 in protocol.md). A certificate proves the sender's role, and this table limits
+/// what that role can do: a client node cannot lead, and a learner cannot vote.
 /// </summary>
 public static class MessageSenders
 {
@@ -25,11 +25,9 @@ public static class MessageSenders
 
         // A learner never submits client writes, only internal commands: advance the lease clock (PassTime), restore a backup (BeginFrom),
         // enable key-value separation (KeepValuesApart), and coordinate backups (ArchiveNote).
-        Role.Learner => message is CommandResponses or QueryResponse or ReadIndexRequest or SubscribeResponse or SessionOpened
-            or ProgressReport or FetchRequest or FetchResponse or VotesRequest or SnapshotStatusResponse or StateReport or OfferRequest
-            or OfferResponse or ChunkRequest or ChunkResponse or ValuesRequest or ValuesResponse
-            or Submit { Commands: [PassTime or BeginFrom or KeepValuesApart or ArchiveNote] },
-        Role.Client => message is Submit or Query or SubscribeRequest or RouteProbe or CommandsInquiry,
+        Role.Learner => message is ReadIndexRequest or ProgressReport or FetchRequest or FetchResponse or VotesRequest
+            or SnapshotStatusResponse or Submit { Commands: [PassTime or BeginFrom or KeepValuesApart or ArchiveNote] },
+        Role.Client => message is Submit or RouteProbe or CommandsInquiry,
         _ => false,
     };
 }

@@ -1,6 +1,4 @@
 using Paxos.Protocol.Log;
-using Paxos.Protocol.Sessions;
-using Paxos.Protocol.Store.Codecs;
 
 namespace Paxos.Protocol.Messages;
 
@@ -171,20 +169,6 @@ public sealed record Confirm(Ballot Ballot, ulong Counter, Slot ChosenTo) : Mess
 /// <param name="Counter">Copied from the request.</param>
 public sealed record Confirmed(Ballot Ballot, DiskId Acceptor, ulong Counter) : Message;
 
-/// <summary>Allows acceptors to delete votes, because enough learners hold these slots in durable snapshots.</summary>
-/// <param name="Ballot">The leader's ballot.</param>
-/// <param name="ChosenTo">The leader's watermark.</param>
-/// <param name="TrimTo">The last slot to trim; never above the watermark.</param>
-public sealed record Trim(Ballot Ballot, Slot ChosenTo, Slot TrimTo) : Message;
-
-/// <summary>
-/// The acceptor has no votes up to a slot. This is the response to <see cref="Trim"/>, and to an <see cref="Accept"/> for trimmed slots,
-/// where it never counts as a vote.
-/// </summary>
-/// <param name="Ballot">The ballot of the request.</param>
-/// <param name="TrimmedTo">Slots up to here are chosen, and their votes trimmed.</param>
-public sealed record Trimmed(Ballot Ballot, DiskId Acceptor, Slot TrimmedTo) : Message;
-
 /// <summary>The leader's heartbeat to the other proposers.</summary>
 /// <param name="Ballot">The leader's ballot.</param>
 /// <param name="ChosenTo">The leader's watermark.</param>
@@ -270,58 +254,6 @@ public enum RejectionReason
 /// <param name="Leader">The name of the proposer that it believes to lead; empty if it knows none.</param>
 /// <param name="Commands">Session and sequence of each rejected <see cref="Execute"/>.</param>
 public sealed record Rejected(RejectionReason Reason, string Leader, IReadOnlyList<CommandKey> Commands) : Message;
-
-/// <summary>
-/// Subscribes a client node to the responses to its sessions' commands. It is repeated to show that the client node still runs.
-/// </summary>
-/// <param name="Generation">Grows with each new subscription, upon which the learner sends every cached response again.</param>
-/// <param name="IncarnationId">
-/// The 48-bit id of the client node's process run, by which its <see cref="OpenSession"/> commands are recognised.
-/// </param>
-public sealed record SubscribeRequest(ulong Generation, ulong IncarnationId, IReadOnlyList<SubscribedSession> Sessions) : Message;
-
-/// <summary>A session of a <see cref="SubscribeRequest"/>.</summary>
-/// <param name="AckedBelow">The client node has the responses of all sequences below this one.</param>
-public readonly record struct SubscribedSession(SessionId Session, ulong AckedBelow);
-
-/// <summary>The learner's response to a <see cref="SubscribeRequest"/>.</summary>
-/// <param name="Generation">Copied from the request.</param>
-/// <param name="AppliedTo">How far the learner has applied.</param>
-/// <param name="Leader">The name of the leader that it follows; empty if there is none.</param>
-public sealed record SubscribeResponse(ulong Generation, Slot AppliedTo, string Leader) : Message
-{
-    /// <summary>What the learner's log says about the acceptors, for the client node's list of members.</summary>
-    public ReconfigurationState Reconfiguration { get; init; } = ReconfigurationState.Initial;
-}
-
-/// <summary>Responses from the learner that applied the commands, to the client node that subscribed with their session.</summary>
-/// <param name="Responses">At least one.</param>
-public sealed record CommandResponses(IReadOnlyList<CommandResponse> Responses) : Message;
-
-/// <summary>A session was opened.</summary>
-/// <param name="Nonce">That of the <see cref="OpenSession"/> command.</param>
-public sealed record SessionOpened(ulong Nonce, SessionId Session) : Message;
-
-/// <summary>A read from a client node.</summary>
-/// <param name="RequestId">Chosen by the client node; the response carries it.</param>
-/// <param name="Kind">How fresh the read must be, or that it waits for changes; never a write.</param>
-/// <param name="Operation">The store's encoded operation, which changes nothing.</param>
-public sealed record Query(ulong RequestId, RequestKind Kind, ReadOnlyMemory<byte> Operation) : Message
-{
-    /// <summary>How long a <see cref="RequestKind.Watch"/> may wait after its arrival.</summary>
-    public long WaitMilliseconds { get; init; }
-}
-
-/// <summary>The response to a <see cref="Query"/>.</summary>
-/// <param name="RequestId">That of the query.</param>
-public sealed record QueryResponse(ulong RequestId, ReadOnlyMemory<byte> Result) : Message
-{
-    /// <summary>The store's encoded result.</summary>
-    public ReadOnlyMemory<byte> Result { get => Changes?.Encoded ?? field; init; } = Result;
-
-    /// <summary>Takes the place of the encoded result within a process.</summary>
-    internal StoredChanges? Changes { get; init; }
-}
 
 /// <summary>
 /// Asks the leader for the slot that a learner must have applied before it answers a read (Ongaro's thesis, section 6.4).

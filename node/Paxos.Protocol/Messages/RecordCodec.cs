@@ -5,9 +5,9 @@ using Paxos.Protocol.Log;
 namespace Paxos.Protocol.Messages;
 
 /// <summary>
-/// The binary encoding of journal records: one byte for the kind, then the fields. <see cref="FaultyRecord"/>,
-/// <see cref="NewestGroupRecord"/> and <see cref="SnapshotRecord"/> have no encoding, because they are never written: the disk layer
-/// creates them during recovery. <see cref="QuarantineRecord"/> is stored as text in the superblock (the journal's metadata) instead.
+/// The binary encoding of journal records: one byte for the kind, then the fields. Records that are only recovered, such as
+/// <see cref="FaultyRecord"/>, have no encoding. <see cref="QuarantineRecord"/> is stored as text in the superblock (the journal's
+/// metadata) instead.
 /// </summary>
 public static class RecordCodec
 {

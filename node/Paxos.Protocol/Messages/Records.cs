@@ -1,6 +1,5 @@
 using Paxos.Protocol.Encoding;
 using Paxos.Protocol.Log;
-using Paxos.Protocol.Snapshots;
 
 namespace Paxos.Protocol.Messages;
 
@@ -73,20 +72,6 @@ internal sealed record ClusterVersionRecord(ClusterVersion Version) : DurableRec
 /// <summary>Only recovered: the journal's newest group commit at startup.</summary>
 /// <param name="NewestGroup">Its number; 0 if there is none.</param>
 public sealed record NewestGroupRecord(ulong NewestGroup) : DurableRecord;
-
-/// <summary>Only recovered: a durable snapshot. Its chunks follow in order, and then the log.</summary>
-public sealed record SnapshotRecord(SnapshotManifest Manifest) : DurableRecord
-{
-    /// <inheritdoc cref="SealSnapshotFile.Addresses"/>
-    public SnapshotAddresses? Addresses { get; init; }
-}
-
-/// <summary>Only recovered: the next chunk of the preceding <see cref="SnapshotRecord"/>.</summary>
-public sealed record SnapshotChunkRecord(SnapshotChunk Chunk) : DurableRecord;
-
-/// <summary>Only recovered: a snapshot that was found, but could not be used.</summary>
-/// <param name="Reason">The error text for users.</param>
-public sealed record UnusableSnapshotRecord(string Reason) : DurableRecord;
 
 /// <summary>
 /// Only recovered: a group commit that was once acknowledged and is now damaged. The acceptor may have voted in its slots, so it must not

@@ -20,7 +20,3 @@ internal sealed record RouteProbeResponse(string Client, long SentAt) : Message;
 
 /// <summary>The leader gets progress reports from other learners, but not from this one. Repeated with each heartbeat.</summary>
 internal sealed record ReportsMissing : Message;
-
-/// <summary>A client node sends its writes another way (rule Q6 in protocol.md).</summary>
-/// <param name="Relay">The proposer that passes them on; empty if they go to the leader directly again.</param>
-internal sealed record RouteChanged(string Leader, string Relay) : Event;

@@ -3,21 +3,6 @@ using Paxos.Protocol.Snapshots;
 
 namespace Paxos.Protocol.Messages;
 
-/// <summary>The leader asks a learner for its newest durable snapshot.</summary>
-/// <param name="Ballot">The leader's ballot.</param>
-/// <param name="Sequence">Grows with every request, so that the leader can tell how old a response is.</param>
-public sealed record SnapshotStatusRequest(Ballot Ballot, ulong Sequence) : Message;
-
-/// <summary>A learner's newest durable snapshot. Trimming depends on it (rule T1 in protocol.md).</summary>
-/// <param name="Ballot">Copied from the request.</param>
-/// <param name="Sequence">Copied from the request.</param>
-/// <param name="Learner">The learner's disk.</param>
-/// <param name="Slot">The last slot in the snapshot; <see cref="Slot.None"/> if the learner has no snapshot.</param>
-/// <param name="Hash">The hash of all batches up to there.</param>
-/// <param name="IsBehind">Whether the learner cannot make its next snapshot in time, because it lacks space or misses slots itself.</param>
-public sealed record SnapshotStatusResponse(
-    Ballot Ballot, ulong Sequence, DiskId Learner, Slot Slot, ChainHash Hash, bool IsBehind) : Message;
-
 /// <summary>A learner's state, to be compared by other learners with their own (rule T4).</summary>
 /// <param name="Learner">The learner's disk.</param>
 /// <param name="AppliedTo">The last slot applied.</param>

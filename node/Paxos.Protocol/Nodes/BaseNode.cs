@@ -47,7 +47,7 @@ public abstract class BaseNode(Role role, NodeContext context, Prng random, bool
     protected internal NodeContext Context { get; } = context;
 
     /// <summary>Durations and bounds.</summary>
-    protected internal ProtocolOptions Options => Context.Options;
+    protected internal ConsensusOptions Options => Context.Options;
 
     /// <summary>The members as gossip sees them: hints only, no quorum is computed from them (rule G1 in protocol.md).</summary>
     protected internal Membership Membership => Context.Membership;
@@ -68,8 +68,7 @@ public abstract class BaseNode(Role role, NodeContext context, Prng random, bool
     /// <summary>Handles one message. Drops messages from another cluster, and message types that the sender's role may not send.</summary>
     public void Receive(Envelope envelope)
     {
-        if (envelope.From != NodeId.Host && envelope.Message is not GossipMessage
-            && !MessageSenders.MaySend(envelope.From.Role, envelope.Message))
+        if (envelope.From != NodeId.Host && envelope.Message is not GossipMessage && !MaySend(envelope.From.Role, envelope.Message))
         {
             Report(new ForbiddenMessageDropped(envelope.From, envelope.Message.GetType().Name));
             return;
@@ -179,6 +178,9 @@ public abstract class BaseNode(Role role, NodeContext context, Prng random, bool
         Stalls.Observe(clock, now);
         Context.Lag.StalledMilliseconds = clock.StalledMilliseconds;
     }
+
+    /// <inheritdoc cref="MessageSenders.MaySend"/>
+    protected virtual bool MaySend(Role sender, Message message) => MessageSenders.MaySend(sender, message);
 
     /// <summary>One message for this role.</summary>
     protected abstract void OnMessage(NodeId from, Message message);

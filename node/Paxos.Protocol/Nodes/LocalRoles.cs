@@ -1,6 +1,5 @@
 using Paxos.Protocol.Log;
 using Paxos.Protocol.Messages;
-using Paxos.Protocol.Store.Work;
 
 namespace Paxos.Protocol.Nodes;
 
@@ -12,7 +11,6 @@ public sealed class LocalRoles
 {
     private Func<Confirmation?>? readConfirmation;
     private Func<Slot, bool>? checkLearnerReady;
-    private Func<IStoreSizes>? findStoreSizes;
     private Func<bool>? checkCountingVotes;
 
     /// <summary>
@@ -31,8 +29,6 @@ public sealed class LocalRoles
 
     internal void AddLearner(Func<Slot, bool> isReadyAt) => checkLearnerReady = isReadyAt;
 
-    internal void AddStore(Func<IStoreSizes> find) => findStoreSizes = find;
-
     internal void AddVoteTally(Func<bool> isCounting) => checkCountingVotes = isCounting;
 
     /// <summary>
@@ -40,9 +36,6 @@ public sealed class LocalRoles
     /// acceptor that may vote.
     /// </summary>
     internal Confirmation? Confirm() => readConfirmation?.Invoke();
-
-    /// <summary>The sizes in the local learner's store; null if the process has no learner.</summary>
-    internal IStoreSizes? FindStoreSizes() => findStoreSizes?.Invoke();
 
     /// <summary>
     /// Whether the local learner has applied <paramref name="slot"/> and is ready, which implies contact with a leader.

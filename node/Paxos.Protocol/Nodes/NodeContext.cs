@@ -12,32 +12,23 @@ namespace Paxos.Protocol.Nodes;
 /// </param>
 /// <param name="PinnedClusterId">The only cluster that the process may belong to; 0 to join the initial acceptors' cluster.</param>
 /// <param name="Membership">The process's gossip.</param>
-public sealed record NodeContext(
+public record NodeContext(
     string Name,
     ulong IncarnationId,
     DiskId FreshDisk,
     IReadOnlyList<string> InitialAcceptors,
     ulong PinnedClusterId,
     Membership Membership,
-    ProtocolOptions Options)
+    ConsensusOptions Options)
 {
     /// <summary>The same object for all roles of the process.</summary>
     public LocalRoles LocalRoles { get; init; } = new();
-
-    /// <summary>A learner's value files; null for other roles.</summary>
-    public Store.Values.IValueFiles? ValueFiles { get; init; }
 
     /// <summary>
     /// Reads the wall-clock timestamp that a leader adds to each batch for the backup archive; null to add no timestamps. Safety
     /// never depends on it.
     /// </summary>
     public Func<CommitDate>? ReadDate { get; init; }
-
-    /// <summary>
-    /// The recent round trip to a member's learner, measured by the host (the I/O layer) because ticks are too coarse for it. It returns
-    /// null if that is unknown or the learner is not ready. Without it, a client node chooses its learner by name alone.
-    /// </summary>
-    public Func<Gossip.Member, TimeSpan?>? ReadLearnerRoundTrip { get; init; }
 
     /// <summary>The connections to other processes.</summary>
     internal ILinkStatus Links { get; init; } = UnmeasuredLinks.Instance;

@@ -7,7 +7,7 @@ namespace Paxos.Protocol.Proposing;
 /// The leader's queue of commands, bounded by count and bytes, with fair queueing between client nodes and between the sessions of each. A
 /// duplicate of a queued or in-flight command is dropped. A later duplicate is proposed again, and the session executes it only once.
 /// </summary>
-internal sealed class CommandQueue(ProtocolOptions options)
+internal sealed class CommandQueue(ConsensusOptions options)
 {
     // A full queue may grow by another eighth for light sessions: those that hold less than 1/128 of its bytes.
     private const int LightSessionDivisor = 128;

@@ -6,8 +6,8 @@ namespace Paxos.Protocol.Proposing;
 
 /// <summary>
 /// Detects that writes are about to stop because acceptors' disks are full. The leader may then trim the log although fewer learners than
-/// usual hold a snapshot (<see cref="ProtocolOptions.TrimsWithFewerCopiesWhenFull"/>). Disk states come from gossip, which may be wrong. So
-/// gossip only triggers that mode, and is never used as evidence that a snapshot exists (rule T1 in protocol.md).
+/// usual hold a snapshot (<see cref="ConsensusOptions.TrimsWithFewerCopiesWhenFull"/>). Disk states come from gossip, which may be wrong.
+/// So gossip only triggers that mode, and is never used as evidence that a snapshot exists (rule T1 in protocol.md).
 /// </summary>
 public static class DiskShortage
 {

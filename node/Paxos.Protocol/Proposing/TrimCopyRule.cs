@@ -9,7 +9,7 @@ namespace Paxos.Protocol.Proposing;
 /// </summary>
 /// <remarks>
 /// Only gossip knows the learners, and it may miss one. So a learner that is dead or has left counts for as long as it is remembered, and
-/// fewer than <see cref="ProtocolOptions.TrimCopies"/> are enough only if the settings confirm that there is one learner.
+/// fewer than <see cref="ConsensusOptions.TrimCopies"/> are enough only if the settings confirm that there is one learner.
 /// </remarks>
 internal static class TrimCopyRule
 {
@@ -34,7 +34,7 @@ internal static class TrimCopyRule
     }
 
     /// <summary>The number if there are enough learners.</summary>
-    public static int CountAtMost(ProtocolOptions options, Configuration acceptors)
+    public static int CountAtMost(ConsensusOptions options, Configuration acceptors)
     {
         var copies = Math.Max(options.TrimCopies, options.TrimCopiesFollowCluster ? acceptors.DisksToLose + 1 : 1);
         return options.LimitsTrimCopiesToAcceptors ? Math.Min(copies, acceptors.Acceptors.Count) : copies;

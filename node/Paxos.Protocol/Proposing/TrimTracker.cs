@@ -8,7 +8,7 @@ namespace Paxos.Protocol.Proposing;
 /// counts only through its own recent response to this leader, because a silent one may have lost its disk. Each disk counts once, whatever
 /// names it uses.
 /// </summary>
-internal sealed class TrimTracker(ProtocolOptions options)
+internal sealed class TrimTracker(ConsensusOptions options)
 {
     private readonly List<SnapshotCopy> copies = [];
     private readonly Queue<(ulong Sequence, Instant SentAt)> requests = new();

@@ -50,7 +50,7 @@ internal sealed record HealthReport
     /// <summary>The largest store that fits on its learner's disk.</summary>
     public long? DiskBytes { get; init; }
 
-    /// <inheritdoc cref="FlowControl.CapacityReport.DiskForecastBytes"/>
+    /// <summary>The size of the store at which its learner's disk is expected to stop writes.</summary>
     public long? DiskForecastBytes { get; init; }
 
     /// <summary>The limit because of which it refuses writes as a client node, with its size if it is a quota.</summary>
@@ -116,7 +116,7 @@ internal sealed record HealthReport
     public bool Has(NodeCondition kind) => Conditions.Any(condition => condition.Kind == kind);
 }
 
-/// <summary>A <see cref="FlowControl.LimitKind"/> as it is sent to other nodes, with the same names and numbers.</summary>
+/// <summary>The store's <c>LimitKind</c> as it is sent to other nodes, with the same names and numbers.</summary>
 internal enum ReportedLimit
 {
     None = 0,

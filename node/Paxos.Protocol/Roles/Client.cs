@@ -14,7 +14,7 @@ namespace Paxos.Protocol.Roles;
 /// leader and everything else to a learner, repeats them until their deadline, and matches responses to requests. The parts in
 /// <see cref="Routing"/> do the work.
 /// </summary>
-public sealed class Client : AdoptingNode
+public sealed class Client : ServingNode
 {
     private readonly ClientRoutes routes;
     private readonly ClientSessions sessions;
@@ -25,7 +25,7 @@ public sealed class Client : AdoptingNode
     private readonly LearnerChoice learnerChoice;
 
     /// <summary>A client node in the process described by <paramref name="context"/>.</summary>
-    public Client(NodeContext context, Prng random, bool carriesGossip)
+    public Client(ServingContext context, Prng random, bool carriesGossip)
         : base(Role.Client, context, random, carriesGossip)
     {
         routes = new ClientRoutes(this);

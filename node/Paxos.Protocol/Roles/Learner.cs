@@ -13,7 +13,7 @@ namespace Paxos.Protocol.Roles;
 /// Its disk only saves time: what is missing there is fetched again. This class dispatches messages and ticks to the components in
 /// <see cref="Learning"/>.
 /// </summary>
-public sealed class Learner : AdoptingNode
+public sealed class Learner : ServingNode
 {
     private readonly AppliedState state;
 
@@ -43,7 +43,7 @@ public sealed class Learner : AdoptingNode
     private bool wasClusterChecked;
 
     /// <summary>A learner of the process described by <paramref name="context"/>.</summary>
-    public Learner(NodeContext context, Prng random, bool carriesGossip)
+    public Learner(ServingContext context, Prng random, bool carriesGossip)
         : base(Role.Learner, context, random, carriesGossip)
     {
         state = new AppliedState(Options);

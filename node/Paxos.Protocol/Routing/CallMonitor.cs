@@ -10,7 +10,7 @@ namespace Paxos.Protocol.Routing;
 /// small linearizable read and the probes of the <see cref="LeaderRoute"/> do, which need no disk. Only while a commit is missing are
 /// extra keep-alives sent, because a node that says it fails gets no more calls that could show its recovery.
 /// </summary>
-internal sealed class CallMonitor(BaseNode node, ClientRoutes routes, ClientSessions sessions)
+internal sealed class CallMonitor(ServingNode node, ClientRoutes routes, ClientSessions sessions)
 {
     /// <summary>Hosts count their requests from 1.</summary>
     public const ulong ProbeId = ulong.MaxValue;

@@ -10,7 +10,7 @@ namespace Paxos.Protocol.Routing;
 /// A client node's current leader and learner, with helpers to send them requests and to respond to the host (the API layer that submitted
 /// the request).
 /// </summary>
-internal sealed class ClientRoutes(BaseNode node)
+internal sealed class ClientRoutes(ServingNode node)
 {
     /// <summary>The name of the leader, which takes the commands; empty while none is known.</summary>
     public string Leader

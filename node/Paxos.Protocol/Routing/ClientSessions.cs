@@ -44,7 +44,7 @@ internal sealed class ClientSession(SessionId id, Instant now, bool isUrgent)
 /// execute a retried write only once. A session allows a limited number of unanswered writes, its window. This class opens another session
 /// when all windows are full, and keeps idle sessions from expiring.
 /// </summary>
-internal sealed class ClientSessions(BaseNode node, ClientRoutes routes)
+internal sealed class ClientSessions(ServingNode node, ClientRoutes routes)
 {
     // One urgent session in use, and one that waits for a late response.
     private const int UrgentSessionsMax = 2;

@@ -9,7 +9,7 @@ namespace Paxos.Protocol.Routing;
 /// Read requests that a client node sends to every learner, for example to check that all support an operation. They are rare, so each tick
 /// simply scans all pending requests.
 /// </summary>
-internal sealed class EveryLearnerQueries(BaseNode node, ClientRoutes routes)
+internal sealed class EveryLearnerQueries(ServingNode node, ClientRoutes routes)
 {
     // The limit is low, because only administrative commands make such requests.
     private const int CountMax = 16;

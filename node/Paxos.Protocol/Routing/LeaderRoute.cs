@@ -7,7 +7,7 @@ namespace Paxos.Protocol.Routing;
 /// The way by which a client node's writes reach the leader: directly or, while that link is broken, through another proposer (rule Q6 in
 /// protocol.md). Probes of a few bytes decide, because a write that takes long may only be large or wait for a disk.
 /// </summary>
-internal sealed class LeaderRoute(BaseNode node)
+internal sealed class LeaderRoute(ServingNode node)
 {
     private const long ProbeMilliseconds = 1_000;
 

@@ -11,7 +11,7 @@ namespace Paxos.Protocol.Routing;
 /// responses need no network, as soon as that can serve. Otherwise it moves to the <see cref="NearestLearner"/>. It leaves a learner that
 /// lags for one that does not.
 /// </summary>
-internal sealed class LearnerChoice(BaseNode node, ClientRoutes routes, ClientSessions sessions, LearnerQueries queries)
+internal sealed class LearnerChoice(ServingNode node, ClientRoutes routes, ClientSessions sessions, LearnerQueries queries)
 {
     private const long RebalanceMilliseconds = 2_000;
 

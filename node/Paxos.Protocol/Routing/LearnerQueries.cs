@@ -4,7 +4,7 @@ using Paxos.Protocol.Nodes;
 namespace Paxos.Protocol.Routing;
 
 /// <summary>The reads and watches that are pending at the learner. They are resent after a timeout, and when the learner changes.</summary>
-internal sealed class LearnerQueries(BaseNode node, ClientRoutes routes)
+internal sealed class LearnerQueries(ServingNode node, ClientRoutes routes)
 {
     private readonly Queue<PendingRequest> sendQueue = new();
     private readonly SortedDictionary<ulong, PendingRequest> reads = [];

@@ -12,7 +12,7 @@ namespace Paxos.Protocol.Routing;
 /// periodic check raises the score of every learner that is much nearer, and lowers that of the others. A move is suggested only when a
 /// score reaches <c>ScoreToSwitch</c>, so jitter causes none.
 /// </remarks>
-internal sealed class NearestLearner(NodeContext context)
+internal sealed class NearestLearner(ServingContext context)
 {
     private const long CheckMilliseconds = 250;
 

@@ -7,7 +7,7 @@ namespace Paxos.Protocol.Routing;
 /// Decides when to resend a request. Requests are served in order, so while earlier ones still get responses, a request is queued rather
 /// than lost, and resending it would only add load (as in TCP: RFC 6298, section 5.3).
 /// </summary>
-internal sealed class ResendTimer(BaseNode node)
+internal sealed class ResendTimer(ServingNode node)
 {
     private readonly LatencyEstimate latency = new();
     private ulong lastNumber;

@@ -9,7 +9,7 @@ namespace Paxos.Protocol.Routing;
 /// A client node's pending writes. Each is resent to the leader until its response arrives, always with the same session and sequence
 /// number, so that it is executed exactly once.
 /// </summary>
-internal sealed class SessionWrites(BaseNode node, ClientRoutes routes, ClientSessions sessions)
+internal sealed class SessionWrites(ServingNode node, ClientRoutes routes, ClientSessions sessions)
 {
     // The leader keeps a session's order. Behind so many bytes, the first urgent write does better to wait until its own session is open.
     private const int OvertakenBytesMin = 64 << 10;

@@ -6,13 +6,13 @@ using Paxos.Protocol.Store.Work;
 namespace Paxos.Protocol.Routing;
 
 /// <summary>Connects a <see cref="WriteWeigher"/> to a client node's learner, its sessions and its host.</summary>
-internal sealed class WeighingHost(BaseNode node, ClientRoutes routes, SessionWrites writes, CallMonitor calls) : IWeighingHost
+internal sealed class WeighingHost(ServingNode node, ClientRoutes routes, SessionWrites writes, CallMonitor calls) : IWeighingHost
 {
     public Instant Now => node.Now;
 
     // A local learner that the node does not use may be far behind.
     public IStoreSizes? LocalStore =>
-        string.Equals(routes.Learner, node.Context.Name, StringComparison.Ordinal) ? node.Context.LocalRoles.FindStoreSizes() : null;
+        string.Equals(routes.Learner, node.Context.Name, StringComparison.Ordinal) ? node.Context.LocalStore.FindSizes?.Invoke() : null;
 
     public long RoundTrip => node.Membership.RoundTripTo(routes.Learner);
 

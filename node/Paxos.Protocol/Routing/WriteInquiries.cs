@@ -9,7 +9,7 @@ namespace Paxos.Protocol.Routing;
 /// see: from the leader to the acceptors, or to the learner. A write is lost if the leader does not have it, and the learner has applied
 /// all that was chosen by then without responding.
 /// </summary>
-internal sealed class WriteInquiries(BaseNode node, ClientRoutes routes, ClientSessions sessions)
+internal sealed class WriteInquiries(ServingNode node, ClientRoutes routes, ClientSessions sessions)
 {
     private bool hasAbsentWrites;
 

@@ -1,6 +1,6 @@
 namespace Paxos.Protocol.Store;
 
-/// <summary>What a cluster is at present. <see cref="ModeRules"/> says what each mode allows. The numbers are sent.</summary>
+/// <summary>What a cluster is at present. <c>ModeRules</c> says what each mode allows. The numbers are sent.</summary>
 internal enum ClusterMode
 {
     /// <summary>The store is blank, and <c>StartRule</c> has not let it start.</summary>

@@ -9,7 +9,7 @@ public sealed class LinkSenderTests
 {
     private static readonly byte[] Megabyte = [.. Enumerable.Range(0, 1_000_000).Select(number => (byte)(number % 251))];
 
-    private readonly LinkSender sender = new();
+    private readonly LinkSender sender = new(MessageLanes.KeyOf);
     private readonly Queue<(LinkFrame Frame, long ArrivesAt)> underWay = new();
     private readonly List<int> arrived = [];
     private Reassembly fragments = new(Megabyte.Length);
@@ -123,7 +123,7 @@ public sealed class LinkSenderTests
     }
 
     private bool Add(Message message, int bytes) =>
-        sender.TryAdd(Lanes.Of(message, bytes), new(default, default, 0, 0, message), new(new(Megabyte, 0, bytes)), new(now));
+        sender.TryAdd(MessageLanes.Of(message, bytes), new(default, default, 0, 0, message), new(new(Megabyte, 0, bytes)), new(now));
 
     private (long Bytes, double QueueMax) Run(int milliseconds, double bytesPerMillisecond, int roundTrip)
     {

@@ -20,7 +20,7 @@ internal sealed class LearnerHarness
     }
 
     /// <param name="stepVisitsMax">By default no batch pauses, however many come before the effects are taken.</param>
-    public LearnerHarness(NodeContext context, int stepVisitsMax = int.MaxValue)
+    public LearnerHarness(ServingContext context, int stepVisitsMax = int.MaxValue)
     {
         context = context with { Options = context.Options with { StepVisitsMax = stepVisitsMax } };
         Node = new Learner(context, new Prng(3), carriesGossip: false);

@@ -29,8 +29,8 @@ public sealed class MessageSendersTests
     [Fact]
     public void A_learner_may_let_time_pass_and_may_not_write()
     {
-        Assert.True(MessageSenders.MaySend(Role.Learner, new Submit([new PassTime()])));
-        Assert.False(MessageSenders.MaySend(Role.Learner, new Submit([new PassTime(), .. BatchOf("x").Commands])));
+        Assert.True(ServingSenders.MaySend(Role.Learner, new Submit([new PassTime()])));
+        Assert.False(ServingSenders.MaySend(Role.Learner, new Submit([new PassTime(), .. BatchOf("x").Commands])));
     }
 
     [Fact]
@@ -39,7 +39,7 @@ public sealed class MessageSendersTests
         var others =
             from line in File.ReadLines(Path.Combine(Repository.Root, "tests", "Paxos.Protocol.Tests", "Encoding", "messages.txt"))
             let message = MessageCodec.Decode(Convert.FromHexString(line.Split(' ')[1]))
-            let senders = RoleSet.Of([.. Enum.GetValues<Role>().Where(role => MessageSenders.MaySend(role, message))])
+            let senders = RoleSet.Of([.. Enum.GetValues<Role>().Where(role => ServingSenders.MaySend(role, message))])
             where message is not GossipMessage && senders.Count != 1
             select $"{message.GetType().Name}: {senders}";
 

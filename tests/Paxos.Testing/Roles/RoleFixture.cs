@@ -55,7 +55,7 @@ public static class RoleFixture
     }
 
     /// <summary>A process whose gossip already knows <paramref name="others"/> to be alive.</summary>
-    public static NodeContext Context(string name, Role role, ulong incarnationId = 1, params NodeId[] others)
+    public static ServingContext Context(string name, Role role, ulong incarnationId = 1, params NodeId[] others)
     {
         var self = new MemberDetails(RoleSet.Of(role), "self:1", "", "", "test", incarnationId);
         var membership = new Membership(name, self, [], new GossipOptions(), new Prng(1));
@@ -66,7 +66,7 @@ public static class RoleFixture
             membership.Receive(other.Name, new ExchangeResponse(member, []));
         }
 
-        return new NodeContext(name, incarnationId, new DiskId(9, incarnationId), AcceptorNames, 0, membership, new ProtocolOptions());
+        return new ServingContext(name, incarnationId, new DiskId(9, incarnationId), AcceptorNames, 0, membership, new ProtocolOptions());
     }
 
     /// <summary>An acceptor of <see cref="Three"/> after its first tick, active and confirmed by another one.</summary>

@@ -2,6 +2,7 @@ using Paxos.Node.Protos;
 using Paxos.Protocol;
 using Paxos.Protocol.Encoding;
 using Paxos.Protocol.Links;
+using Paxos.Protocol.Messages;
 
 namespace Paxos.Node.Network.Peers;
 
@@ -15,7 +16,7 @@ internal sealed class FrameQueue(NodeIdentity self, LinkBudget budget, LinkClock
     public const int MessagesMax = 8_192;
 
     private readonly Lock gate = new();
-    private readonly LinkSender sender = new();
+    private readonly LinkSender sender = new(MessageLanes.KeyOf);
     private TaskCompletionSource? notEmptySignal;
     private long droppedCount;
 
@@ -42,7 +43,7 @@ internal sealed class FrameQueue(NodeIdentity self, LinkBudget budget, LinkClock
         TaskCompletionSource? waiter;
         lock (gate)
         {
-            var lane = Lanes.Of(envelope.Message, encoded.Length);
+            var lane = MessageLanes.Of(envelope.Message, encoded.Length);
             var (count, bytes) = sender.SizeOf(lane);
             if (encoded.Length > WireMapping.MessageBytesMax || count >= MessagesMax || !budget.TryTake(encoded.Length, bytes))
             {

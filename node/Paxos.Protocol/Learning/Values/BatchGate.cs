@@ -11,7 +11,7 @@ namespace Paxos.Protocol.Learning.Values;
 /// Delays applying a batch until the large values that it reads are loaded from value files, and the value write queue has capacity. A
 /// "cold" value is one that is not cached in memory.
 /// </summary>
-internal sealed class BatchGate(BaseNode node, AppliedState state, ValueStorage values)
+internal sealed class BatchGate(ServingNode node, AppliedState state, ValueStorage values)
 {
     // Enough to find the values of the largest response. A batch that visits more reads the remaining ones itself.
     private const int PlanningSteps = 32;

@@ -16,7 +16,7 @@ namespace Paxos.Protocol.Learning.Values;
 /// those files. <c>ValueRetention</c> deletes the emptied files later. In a list of files, <c>File</c> is the file's number, and
 /// <c>Live</c> the bytes in it that the store still references.
 /// </remarks>
-internal sealed class ValueGarbageCollector(BaseNode node, AppliedState state, ValueWriter writer, ValueReads reads)
+internal sealed class ValueGarbageCollector(ServingNode node, AppliedState state, ValueWriter writer, ValueReads reads)
 {
     private const int StepBytes = 1 << 20;
 

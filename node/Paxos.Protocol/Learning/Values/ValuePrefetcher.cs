@@ -25,7 +25,7 @@ internal sealed record PrefetchRequest(Func<List<ColdValue>> FindUncached, Actio
 /// Loads the values that an operation needs into the cache, and runs it before they can be evicted. So the event loop does not block on the
 /// disk, however small the cache is. A "cold" value is one that is not cached; its "place" is its location in a value file.
 /// </summary>
-internal sealed class ValuePrefetcher(BaseNode node, AppliedState state, ValueReads reads, ValueRepair repair)
+internal sealed class ValuePrefetcher(ServingNode node, AppliedState state, ValueReads reads, ValueRepair repair)
 {
     // Several rounds may be needed: a value comparison or a concurrent write can change which values the operation reads.
     private const int RoundsMax = 4;

@@ -8,7 +8,7 @@ namespace Paxos.Protocol.Learning.Values;
 /// Reads values from disk asynchronously through the host (the I/O layer), and records damaged ones. Callers limit how much they request. A
 /// value's "name" is its key and revision; its "place" is its location in a value file.
 /// </summary>
-internal sealed class ValueReads(BaseNode node, AppliedState state)
+internal sealed class ValueReads(ServingNode node, AppliedState state)
 {
     // A read is split into parallel parts, because a disk serves several requests in the time of one.
     private const int ParallelParts = 8;

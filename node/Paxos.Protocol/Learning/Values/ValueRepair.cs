@@ -11,7 +11,7 @@ namespace Paxos.Protocol.Learning.Values;
 /// that a fetched snapshot only references. The learner keeps applying the log, so a value that the others have compacted soon becomes
 /// unnecessary here too.
 /// </summary>
-internal sealed class ValueRepair(BaseNode node, AppliedState state, ValueWriter writer)
+internal sealed class ValueRepair(ServingNode node, AppliedState state, ValueWriter writer)
 {
     private const int NamesShownMax = 20;
     private const int UrgentValuesMax = 256;

@@ -14,7 +14,7 @@ namespace Paxos.Protocol.Learning.Values;
 /// it was opened; the generation is a counter that every <c>DeleteUnused</c> call raises. A file that the store no longer uses is kept
 /// until all views and pins of that generation or an earlier one are closed.
 /// </remarks>
-internal sealed class ValueRetention(BaseNode node, ValueLog log)
+internal sealed class ValueRetention(ServingNode node, ValueLog log)
 {
     // The files of each snapshot that is or may soon be on this disk, oldest first.
     private readonly List<(ulong Attempt, IReadOnlySet<long> Files)> snapshots = [];

@@ -9,7 +9,7 @@ namespace Paxos.Protocol.Learning.Values;
 /// Slowly and continuously verifies all values on disk, so that damage is repaired while another learner still has a copy. If all values
 /// fit into the cache, the first pass instead warms it with the keys' current values, at full speed.
 /// </summary>
-internal sealed class ValueScrubber(BaseNode node, AppliedState state, ValueReads reads)
+internal sealed class ValueScrubber(ServingNode node, AppliedState state, ValueReads reads)
 {
     private const int StepBytes = 512 << 10;
 

@@ -8,7 +8,7 @@ namespace Paxos.Protocol.Learning.Values;
 /// Sends large values to a learner that is missing them. Uncached ("cold") values are read from disk and bypass the cache, which is kept
 /// for this learner's own reads.
 /// </summary>
-internal sealed class ValueSender(BaseNode node, AppliedState state, ValueReads reads)
+internal sealed class ValueSender(ServingNode node, AppliedState state, ValueReads reads)
 {
     private int readsInFlight;
 

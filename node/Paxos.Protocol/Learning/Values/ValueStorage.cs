@@ -15,7 +15,7 @@ internal sealed class ValueStorage
 {
     private const int ShownKeyBytesMax = 256;
 
-    private readonly BaseNode node;
+    private readonly ServingNode node;
     private readonly AppliedState state;
     private readonly ValueSender sender;
     private readonly ValueScrubber scrubber;
@@ -23,7 +23,7 @@ internal sealed class ValueStorage
     private Instant nextCleanupAt;
     private bool isMeasuring;
 
-    public ValueStorage(BaseNode node, AppliedState state)
+    public ValueStorage(ServingNode node, AppliedState state)
     {
         this.node = node;
         this.state = state;

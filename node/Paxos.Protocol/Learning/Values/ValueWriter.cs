@@ -8,7 +8,7 @@ namespace Paxos.Protocol.Learning.Values;
 /// Writes queued large values to value files through the host (the I/O layer), one run (a sequence of values with adjacent addresses) at a
 /// time, and syncs them when a snapshot requires it.
 /// </summary>
-internal sealed class ValueWriter(BaseNode node, ValueLog log)
+internal sealed class ValueWriter(ServingNode node, ValueLog log)
 {
     // A smaller run waits for the next tick, so that a single put does not wake another thread.
     private const int RunBytesMin = 256 << 10;
