@@ -32,11 +32,15 @@ internal sealed class SecretFile(string source, string text)
             using var file = File.OpenRead(path);
             var bytes = new byte[(file is { CanSeek: true, Length: > 0 and < BytesMax } ? file.Length : BytesMax) + 1];
             var length = file.ReadAtLeast(bytes, bytes.Length, throwOnEndOfStream: false);
+            if (length > BytesMax)
+            {
+                throw CommandFailure.Usage($"{source} must be text of at most 1 MiB. Check the path.");
+            }
 
             // A pipe, such as from the shell's <(…), can be read only once.
-            return length <= BytesMax && TextFile.TryRead(bytes.AsSpan(0, length), out var text, out _)
+            return TextFile.TryRead(bytes.AsSpan(0, length), out var text, out var fault)
                 ? new(source, text) { readAgain = file.CanSeek ? () => Read(purpose, path) : null }
-                : throw CommandFailure.Usage($"{source} must be text of at most 1 MiB. Convert a DER or PKCS #12 file to PEM first.");
+                : throw CommandFailure.Usage($"{source}, {fault} Convert a DER or PKCS #12 file to PEM first.");
         }
         catch (Exception exception) when (exception is IOException or UnauthorizedAccessException)
         {

@@ -1,3 +1,4 @@
+using System.Text.Unicode;
 using Paxos.Api.Text;
 using Paxos.Cli.Failures;
 
@@ -18,7 +19,9 @@ internal static class PasswordPrompt
         {
             await environment.Error.WriteAsync(restoreEcho is null ? "" : prompt);
             var line = await ReadLineAsync(environment.Input, cancellationToken);
-            if (line.Length == LineBytesMax || !TextFile.TryRead(line.Span, out var text, out _))
+
+            // In UTF-16 the byte that ends a line may be half of a character, which would cut the password short.
+            if (line.Length == LineBytesMax || !Utf8.IsValid(line.Span) || !TextFile.TryRead(line.Span, out var text, out _))
             {
                 throw CommandFailure.Usage($"A password must be a line of UTF-8 text below {LineBytesMax} bytes. Check standard input.");
             }
@@ -42,7 +45,7 @@ internal static class PasswordPrompt
     {
         var line = new byte[LineBytesMax];
         var length = 0;
-        while (length < line.Length && !EndsWithNewline(line.AsSpan(0, length))
+        while (length < line.Length && !line.AsSpan(0, length).EndsWith("\n"u8)
             && await input.ReadAsync(line.AsMemory(length, 1), cancellationToken) == 1)
         {
             length++;
@@ -50,12 +53,4 @@ internal static class PasswordPrompt
 
         return line.AsMemory(0, length);
     }
-
-    // The first two cases detect UTF-16 (little-endian, then big-endian) by its byte order mark or a zero byte.
-    private static bool EndsWithNewline(ReadOnlySpan<byte> line) => line switch
-    {
-        [0xFF, 0xFE, ..] or [not 0, 0, ..] => line.Length % 2 == 0 && line.EndsWith("\n\0"u8),
-        [0xFE, 0xFF, ..] or [0, not 0, ..] => line.Length % 2 == 0 && line.EndsWith("\0\n"u8),
-        _ => line.EndsWith("\n"u8),
-    };
 }

@@ -1,77 +1,42 @@
-using System.Text;
+using System.Text.Unicode;
 
 namespace Paxos.Api.Text;
 
-/// <summary>
-/// Decodes a text file. The encoding is UTF-8 unless the first bytes indicate another. Invalid bytes are rejected, never replaced.
-/// </summary>
+/// <summary>Decodes a text file: UTF-8, or what its byte order mark names. Invalid bytes are rejected, never replaced.</summary>
 public static class TextFile
 {
-    private const char ByteOrderMark = '\uFEFF';
-
-    // A noncharacter (Unicode, section 23.7), so it can mark bytes that cannot be decoded.
-    private const char InvalidCharacter = '\uFFFF';
-
-    private const string Advice = "Save the file as UTF-8.";
-
     /// <summary>Decodes the bytes, and normalises line endings to line feeds.</summary>
     /// <param name="bytes">The whole file.</param>
     /// <param name="text">The text; empty on failure.</param>
-    /// <param name="fault">The cause and position of a failure.</param>
+    /// <param name="fault">The position of a failure.</param>
     public static bool TryRead(ReadOnlySpan<byte> bytes, out string text, out TextError fault)
     {
-        var encoding = DetectEncoding(bytes);
-        text = encoding.GetString(bytes);
-        var invalidIndex = text.AsSpan().IndexOfAny(InvalidCharacter, '\0');
-        if (invalidIndex >= 0)
-        {
-            fault = CreateError(encoding, bytes, text.AsSpan(0, invalidIndex));
-            text = "";
-            return false;
-        }
+        using var reader = new StreamReader(new MemoryStream(bytes.ToArray()));
 
-        // A byte order mark may be at the start, and before each of several concatenated files.
-        text = NormalizeLineEnds(text).TrimStart(ByteOrderMark).Replace($"\n{ByteOrderMark}", "\n", StringComparison.Ordinal);
-        fault = default;
-        return true;
+        // ReplaceLineEndings would also change form feeds and Unicode's separators, which a password may have. Files that were
+        // concatenated have a byte order mark each.
+        var decoded = reader.ReadToEnd().Replace("\r\n", "\n", StringComparison.Ordinal).Replace('\r', '\n')
+            .TrimStart('\uFEFF').Replace("\n\uFEFF", "\n", StringComparison.Ordinal);
+
+        // After a mark of UTF-16 or UTF-32 the reader cannot be made to throw, so its replacement character is what shows invalid bytes.
+        // Zeros are binary data, or UTF-16 without its mark.
+        var invalid = decoded.AsSpan().IndexOfAny(Utf8.IsValid(bytes) ? "\0" : "\0\uFFFD");
+        var before = decoded.AsSpan(0, Math.Max(0, invalid));
+        text = invalid < 0 ? decoded : "";
+        fault = invalid < 0 ? default : new TextError(before.Count('\n') + 1, invalid - before.LastIndexOf('\n'));
+        return invalid < 0;
     }
-
-    // Detects the encoding by the byte order mark, or by the zero bytes around the first character, which is ASCII in every supported file
-    // (YAML 1.2, section 5.2). UTF-8 has no zero bytes.
-    private static Encoding DetectEncoding(ReadOnlySpan<byte> bytes)
-    {
-        var name = bytes switch
-        {
-            [0, 0, 0xFE, 0xFF, ..] => "utf-32BE",
-            [0, 0, 0, not 0, ..] => "utf-32BE",
-            [0xFF, 0xFE, 0, 0, ..] => "utf-32",
-            [not 0, 0, 0, 0, ..] => "utf-32",
-            [0xFE, 0xFF, ..] => "utf-16BE",
-            [0, not 0, ..] => "utf-16BE",
-            [0xFF, 0xFE, ..] => "utf-16",
-            [not 0, 0, ..] => "utf-16",
-            _ => "utf-8",
-        };
-        return Encoding.GetEncoding(name, EncoderFallback.ExceptionFallback, new DecoderReplacementFallback($"{InvalidCharacter}"));
-    }
-
-    private static TextError CreateError(Encoding encoding, ReadOnlySpan<byte> bytes, ReadOnlySpan<char> validPrefix)
-    {
-        var badByte = bytes[encoding.GetByteCount(validPrefix)];
-        var lines = NormalizeLineEnds(validPrefix.TrimStart(ByteOrderMark).ToString());
-        var hint = encoding.WebName == "utf-8" && badByte != 0 ? " It may have been saved in another code page, such as Windows-1252." : "";
-        return new TextError(
-            lines.Count(character => character == '\n') + 1,
-            lines.Length - lines.LastIndexOf('\n'),
-            $"The byte 0x{badByte:X2} is not valid {encoding.WebName.ToUpperInvariant()} text. {Advice}{hint}");
-    }
-
-    private static string NormalizeLineEnds(string text) =>
-        text.Replace("\r\n", "\n", StringComparison.Ordinal).Replace('\r', '\n');
 }
 
-/// <summary>Why a file cannot be decoded.</summary>
+/// <summary>Where a file cannot be decoded. It does not show the bytes, which may be a secret's.</summary>
 /// <param name="Line">The line of the first invalid byte, from 1.</param>
 /// <param name="Column">The character of the line, from 1.</param>
-/// <param name="Text">A sentence with the byte, and what to do.</param>
-public readonly record struct TextError(int Line, int Column, string Text);
+public readonly record struct TextError(int Line, int Column)
+{
+    /// <summary>The cause, and what to do.</summary>
+    public const string Text =
+        "This is not UTF-8 text. It may be binary, Windows-1252, or UTF-16 without a byte order mark. Save the file as UTF-8.";
+
+    /// <summary>The position and <see cref="Text"/>.</summary>
+    public override string ToString() => $"line {Line}, column {Column}: {Text}";
+}

@@ -17,9 +17,14 @@ public static class SecretText
             using var file = File.OpenRead(path);
             var bytes = new byte[(file is { CanSeek: true, Length: > 0 and < BytesMax } ? file.Length : BytesMax) + 1];
             var length = file.ReadAtLeast(bytes, bytes.Length, throwOnEndOfStream: false);
-            return length < bytes.Length && TextFile.TryRead(bytes.AsSpan(0, length), out var text, out _)
+            if (length == bytes.Length)
+            {
+                throw new BackupException($"{path} must be a text file of at most {BytesMax >> 20} MiB. Check the path.");
+            }
+
+            return TextFile.TryRead(bytes.AsSpan(0, length), out var text, out var fault)
                 ? text
-                : throw new BackupException($"{path} must be a text file of at most {BytesMax >> 20} MiB. Check the path.");
+                : throw new BackupException($"{path}, {fault}");
         }
         catch (Exception failure) when (failure is IOException or UnauthorizedAccessException or ArgumentException)
         {

@@ -40,7 +40,7 @@ internal static class FileSettings
 
         if (!TextFile.TryRead(bytes.AsSpan(0, length), out var text, out var fault))
         {
-            errors.Add($"{path}, line {fault.Line}, column {fault.Column}: {fault.Text}");
+            errors.Add($"{path}, {fault}");
             return null;
         }
 

@@ -19,7 +19,7 @@ internal static class KubeconfigFile
     {
         if (!TextFile.TryRead(File.ReadAllBytes(file.FullName), out var text, out var fault))
         {
-            throw new KubeConfigException($"{file} is not a valid kubeconfig: line {fault.Line}, column {fault.Column}: {fault.Text}");
+            throw new KubeConfigException($"{file} is not a valid kubeconfig: {fault}");
         }
 
         var documents = new YamlStream();

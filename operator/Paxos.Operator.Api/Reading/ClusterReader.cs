@@ -18,7 +18,7 @@ public static class ClusterReader
     /// <summary>The maximum size of <see cref="CharactersMax"/> characters in any encoding. A caller need not read more.</summary>
     public const int BytesMax = 4 * CharactersMax;
 
-    /// <summary>Reads a file in any encoding, and checks every rule.</summary>
+    /// <summary>Decodes a file, and checks every rule.</summary>
     public static ClusterReadResult ReadFile(ReadOnlySpan<byte> file)
     {
         if (file.Length > BytesMax)
@@ -28,7 +28,7 @@ public static class ClusterReader
 
         return TextFile.TryRead(file, out var text, out var fault)
             ? Read(text)
-            : Failed("encoding", new TextPosition(fault.Line, fault.Column), fault.Text);
+            : Failed("encoding", new TextPosition(fault.Line, fault.Column), TextError.Text);
     }
 
     /// <summary>Parses YAML and checks every rule.</summary>

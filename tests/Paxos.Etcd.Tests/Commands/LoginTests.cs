@@ -10,13 +10,14 @@ public sealed class LoginTests
     internal static Task<EtcdServer> StartEtcdAsync() => EtcdServer.StartAsync(command: [EtcdPrograms.Server, "--bcrypt-cost", "4"]);
 
     [Fact]
-    public async Task A_password_is_one_line_of_standard_input_in_any_encoding_and_the_rest_is_the_verbs()
+    public async Task A_password_is_one_line_of_standard_input_in_UTF8_and_the_rest_is_the_verbs()
     {
         await using var etcd = await StartEtcdAsync();
 
         Assert.Contains("passwords are different", await TypeAsync("user add root", "a\nb\n", Encoding.UTF8), StringComparison.Ordinal);
         Assert.Contains("empty password", await TypeAsync("user add root", "", Encoding.UTF8), StringComparison.Ordinal);
-        Assert.Equal("User root created", await TypeAsync("user add root", "\uFEFFpão doce\r\npão doce\r\n", Encoding.Unicode));
+        Assert.Contains("UTF-8", await TypeAsync("user add root", "\uFEFFa\u010Ab\n", Encoding.BigEndianUnicode), StringComparison.Ordinal);
+        Assert.Equal("User root created", await TypeAsync("user add root", "\uFEFFpão doce\r\npão doce\r\n", Encoding.UTF8));
         Assert.Matches("^Authentication Enabled.*warning: .*plaintext", await TypeAsync("auth enable", "", Encoding.UTF8));
         Assert.Equal("OK", await TypeAsync("--user root put a", "pão doce\nvalue", Encoding.UTF8));
         Assert.Equal(

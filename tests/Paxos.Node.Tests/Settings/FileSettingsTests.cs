@@ -33,7 +33,7 @@ public sealed class FileSettingsTests : IDisposable
         File.WriteAllBytes(path, Encoding.Latin1.GetBytes("name: a1\ndata: /dados/é\n"));
 
         Assert.StartsWith(
-            $"{path}, line 2, column 14: The byte 0xE9 is not valid UTF-8 text. Save the file as UTF-8.",
+            $"{path}, line 2, column 14: This is not UTF-8 text.",
             MistakeOf(path),
             StringComparison.Ordinal);
     }

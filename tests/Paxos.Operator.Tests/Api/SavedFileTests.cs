@@ -34,7 +34,7 @@ public sealed class SavedFileTests
 
         Assert.Null(reading.Cluster);
         Assert.StartsWith(
-            "line 10, column 43: The byte 0xE3 is not valid UTF-8 text. Save the file as UTF-8.",
+            "line 10, column 43: This is not UTF-8 text.",
             Assert.Single(reading.Findings).ToString(),
             StringComparison.Ordinal);
     }

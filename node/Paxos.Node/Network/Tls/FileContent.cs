@@ -45,7 +45,7 @@ internal sealed class FileContent(SettingFile file, byte[] bytes, string? failur
     /// <param name="expected">What the file must have, for the error.</param>
     public string ToText(string expected) => TextFile.TryRead(ToBytes(), out var text, out var fault)
         ? text
-        : throw new TlsFileException($"{file} must have {expected}. Line {fault.Line} has bytes that are not text.");
+        : throw new TlsFileException($"{file} must have {expected}. See {fault}");
 
     /// <summary>Parses the PEM certificates, in file order. There must be at least one.</summary>
     public X509Certificate2Collection ToCertificates()
