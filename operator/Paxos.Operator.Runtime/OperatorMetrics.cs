@@ -1,8 +1,8 @@
 using System.Collections.Concurrent;
-using System.Globalization;
 using System.Net;
-using System.Text;
+using Paxos.Api.Text;
 using Paxos.Kubernetes;
+using Labels = (string Name, string Value)[];
 
 namespace Paxos.Operator.Runtime;
 
@@ -12,9 +12,9 @@ namespace Paxos.Operator.Runtime;
 /// </summary>
 internal sealed class OperatorMetrics
 {
-    private readonly ConcurrentDictionary<(string Name, string Labels), double> counters = new();
-    private readonly ConcurrentDictionary<(string Name, string Labels), Func<double>> gauges = new();
-    private readonly ConcurrentDictionary<string, Func<IEnumerable<string>>> infos = new();
+    // Arrays are equal only to themselves, so the keys have the labels as text.
+    private readonly ConcurrentDictionary<string, Sample> counters = new();
+    private readonly ConcurrentDictionary<string, Func<IEnumerable<Sample>>> gauges = new();
 
     /// <summary>What each metric means. One that is missing here cannot be rendered.</summary>
     public static IReadOnlyDictionary<string, string> Help { get; } = new SortedDictionary<string, string>(StringComparer.Ordinal)
@@ -37,9 +37,8 @@ internal sealed class OperatorMetrics
     /// <summary>Counts a request. Writes are also counted separately.</summary>
     public void RecordRequest(ApiRequest request, HttpStatusCode code)
     {
-        var verb = request.Method.Method;
-        var labels = $"verb=\"{verb}\",resource=\"{request.Type.Resource}\"";
-        Add("paxos_operator_api_requests_total", $"{labels},code=\"{(int)code}\"");
+        Labels labels = [("verb", request.Method.Method), ("resource", request.Type.Resource)];
+        Add("paxos_operator_api_requests_total", [.. labels, ("code", $"{(int)code}")]);
         if (request.Method != HttpMethod.Get)
         {
             Add("paxos_operator_api_writes_total", labels);
@@ -47,46 +46,52 @@ internal sealed class OperatorMetrics
     }
 
     /// <summary>Counts a watch event.</summary>
-    public void RecordWatchEvent(string resource) => Add("paxos_operator_watch_events_total", $"resource=\"{resource}\"");
+    public void RecordWatchEvent(string resource) => Add("paxos_operator_watch_events_total", [("resource", resource)]);
 
     /// <summary>Counts an end of a watch; <paramref name="reason"/> is ended, expired or failed.</summary>
     public void RecordWatchEnd(string resource, string reason) =>
-        Add("paxos_operator_watch_restarts_total", $"resource=\"{resource}\",reason=\"{reason}\"");
+        Add("paxos_operator_watch_restarts_total", [("resource", resource), ("reason", reason)]);
 
     /// <summary>Counts a call of a controller and adds up the durations; <paramref name="result"/> is success or failure.</summary>
     public void RecordReconciliation(string resource, string result, TimeSpan duration)
     {
-        Add("paxos_operator_reconciliations_total", $"resource=\"{resource}\",result=\"{result}\"");
-        Add("paxos_operator_reconciliation_seconds_sum", $"resource=\"{resource}\"", duration.TotalSeconds);
-        Add("paxos_operator_reconciliation_seconds_count", $"resource=\"{resource}\"");
+        Add("paxos_operator_reconciliations_total", [("resource", resource), ("result", result)]);
+        Add("paxos_operator_reconciliation_seconds_sum", [("resource", resource)], duration.TotalSeconds);
+        Add("paxos_operator_reconciliation_seconds_count", [("resource", resource)]);
     }
 
     /// <summary>Adds a gauge whose value is read on each scrape.</summary>
-    public void AddGauge(string name, string labels, Func<double> value) => gauges[(name, labels)] = value;
+    public void AddGauge(string name, Labels labels, Func<double> value) =>
+        gauges[KeyOf(name, labels)] = () => [new(name, labels, value())];
 
     /// <summary>Adds a gauge with the value 1 for each set of labels. They are read on each scrape.</summary>
-    public void AddInfo(string name, Func<IEnumerable<string>> labels) => infos[name] = labels;
+    public void AddInfo(string name, Func<IEnumerable<Labels>> labels) =>
+        gauges[name] = () => labels().Select(set => new Sample(name, set, 1));
 
     public string Render()
     {
-        var text = new StringBuilder();
-        Render(text, "counter", counters.Select(pair => (pair.Key.Name, pair.Key.Labels, pair.Value)));
-        Render(text, "gauge", gauges.Select(pair => (pair.Key.Name, pair.Key.Labels, pair.Value())));
-        Render(text, "gauge", infos.SelectMany(pair => pair.Value().Select(labels => (pair.Key, labels, 1.0))));
+        var text = new PrometheusText();
+        Render(text.Counter, counters.Values);
+        Render(text.Gauge, gauges.Values.SelectMany(read => read()));
         return text.ToString();
     }
 
-    private static void Render(StringBuilder text, string type, IEnumerable<(string Name, string Labels, double Value)> values)
+    private static void Render(Func<string, string, PrometheusText> begin, IEnumerable<Sample> samples)
     {
-        foreach (var family in values.GroupBy(value => value.Name).OrderBy(family => family.Key, StringComparer.Ordinal))
+        foreach (var family in samples.OrderBy(it => KeyOf(it.Name, it.Labels), StringComparer.Ordinal).GroupBy(it => it.Name))
         {
-            text.Append(CultureInfo.InvariantCulture, $"# HELP {family.Key} {Help[family.Key]}\n# TYPE {family.Key} {type}\n");
-            foreach (var (name, labels, value) in family.OrderBy(value => value.Labels, StringComparer.Ordinal))
+            var text = begin(family.Key, Help[family.Key]);
+            foreach (var sample in family)
             {
-                text.Append(CultureInfo.InvariantCulture, $"{name}{(labels.Length > 0 ? $"{{{labels}}}" : "")} {value}\n");
+                text.Sample(sample.Value, sample.Labels);
             }
         }
     }
 
-    private void Add(string name, string labels, double value = 1) => counters.AddOrUpdate((name, labels), value, (_, sum) => sum + value);
+    private static string KeyOf(string name, Labels labels) => $"{name} {string.Join(' ', labels)}";
+
+    private void Add(string name, Labels labels, double value = 1) =>
+        counters.AddOrUpdate(KeyOf(name, labels), new Sample(name, labels, value), (_, sum) => sum with { Value = sum.Value + value });
+
+    private sealed record Sample(string Name, Labels Labels, double Value);
 }

@@ -1,3 +1,4 @@
+using Paxos.Api.Files;
 using Paxos.Backup.Format;
 using Paxos.Backup.Secrets;
 using Paxos.Backup.Storage;
@@ -12,8 +13,6 @@ public static class EmptyArchive
 {
     /// <summary>The file that a user creates to confirm that an empty folder is the archive, not an unmounted mount point.</summary>
     public const string Marker = ".allow-empty";
-
-    private const string MountTable = "/proc/self/mountinfo";
 
     /// <param name="clusterId">The calling cluster, whose own folders are ignored.</param>
     /// <exception cref="BackupException">The archive cannot be listed, or may be an unmounted mount point.</exception>
@@ -32,7 +31,7 @@ public static class EmptyArchive
                 $"The prefix '{folder}' is empty, but it may be mistyped: a name in it begins or ends with white space. Remove that.");
         }
 
-        if (location.Bucket is null && !File.Exists($"{folder}/{Marker}") && !MountPoints.HasVolume(ReadMounts(), folder))
+        if (location.Bucket is null && !File.Exists($"{folder}/{Marker}") && !MountTable.HasVolume(MountTable.Read(), folder))
         {
             throw new BackupException(
                 $"{folder} is empty, but no volume is mounted there, so the archive may be missing. Mount it. "
@@ -54,16 +53,4 @@ public static class EmptyArchive
     // A versioned bucket of MinIO keeps listing a folder after all of its objects were deleted.
     private static bool HasObject(Archive archive, string name) =>
         !name.EndsWith('/') || archive.List(name).Any(inner => HasObject(archive, name + inner));
-
-    private static string[] ReadMounts()
-    {
-        try
-        {
-            return File.ReadAllLines(MountTable);
-        }
-        catch (Exception failure) when (failure is IOException or UnauthorizedAccessException)
-        {
-            return [];
-        }
-    }
 }

@@ -11,7 +11,7 @@ internal sealed partial class ReadyAnnouncer(
     NodeOptions options,
     INodeStatusSource status,
     RoleReader roles,
-    SystemdNotifier systemd,
+    SystemdReporter systemd,
     TimeProvider timeProvider,
     ILogger<ReadyAnnouncer> logger)
 {
@@ -40,7 +40,7 @@ internal sealed partial class ReadyAnnouncer(
             LogReady(options.Name, addresses);
         }
 
-        await systemd.AnnounceReadyAsync(cancellationToken);
+        systemd.AnnounceReady();
     }
 
     private static bool IsFullyReady(NodeStatus current) => current.Ready

@@ -1,6 +1,6 @@
 using System.Text.RegularExpressions;
+using Paxos.Api.Files;
 using Paxos.Disk;
-using Paxos.Node.Disk.Linux;
 using Paxos.Node.Settings;
 
 namespace Paxos.Node.Hosting;
@@ -17,7 +17,7 @@ internal static partial class UnusedVolume
     /// <exception cref="DataFolderException">There is such a volume.</exception>
     public static void Check(NodeOptions options, string data, List<string> warnings)
     {
-        var mounts = File.Exists(MountTable.Path) ? MountTable.Parse(File.ReadLines(MountTable.Path)) : [];
+        var mounts = MountTable.Read();
         if (MountTable.Find(mounts, "/")?.Type != "overlay" && !ContainerMarks.Any(File.Exists))
         {
             return;

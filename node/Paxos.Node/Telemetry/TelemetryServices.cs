@@ -20,7 +20,7 @@ internal static class TelemetryServices
         services.AddSingleton<EventCounters>();
         services.AddSingleton(new EventHistory(options.Name, TimeProvider.System));
         services.AddSingleton<EventLog>();
-        services.AddSingleton<SystemdNotifier>();
+        services.AddSingleton<SystemdReporter>();
         return services;
     }
 }

@@ -41,8 +41,8 @@ internal sealed partial class ControllerRunner<TEntity>(
     public void Subscribe()
     {
         store.Changed += OnChanged;
-        metrics.AddGauge("paxos_operator_queue_depth", $"resource=\"{resource}\"", () => queue.Work.Depth);
-        metrics.AddGauge("paxos_operator_failing", $"resource=\"{resource}\"", () => queue.Work.Failing);
+        metrics.AddGauge("paxos_operator_queue_depth", [("resource", resource)], () => queue.Work.Depth);
+        metrics.AddGauge("paxos_operator_failing", [("resource", resource)], () => queue.Work.Failing);
     }
 
     public async Task RunAsync(CancellationToken cancellationToken)

@@ -3,6 +3,7 @@ using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Hosting;
 using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.Hosting;
+using Paxos.Api.Text;
 using Paxos.Operator.Runtime.Watching;
 
 namespace Paxos.Operator.Runtime.Hosting;
@@ -80,7 +81,7 @@ internal sealed class HealthServer(OperatorSettings settings, OperatorMetrics me
 
     private Task RespondMetricsAsync(HttpContext context)
     {
-        context.Response.ContentType = "text/plain; version=0.0.4";
+        context.Response.ContentType = PrometheusText.ContentType;
         return context.Response.WriteAsync(metrics.Render(), context.RequestAborted);
     }
 

@@ -62,11 +62,11 @@ internal sealed partial class OperatorHost(
 
     private void AddGauges()
     {
-        metrics.AddGauge("paxos_operator_leader", "", () => leadership.IsLeading ? 1 : 0);
+        metrics.AddGauge("paxos_operator_leader", [], () => leadership.IsLeading ? 1 : 0);
         foreach (var reflector in reflectors)
         {
-            metrics.AddGauge("paxos_operator_objects", $"resource=\"{reflector.Resource}\"", () => reflector.Count);
-            metrics.AddGauge("paxos_operator_list_age_seconds", $"resource=\"{reflector.Resource}\"", () => reflector.ListAge.TotalSeconds);
+            metrics.AddGauge("paxos_operator_objects", [("resource", reflector.Resource)], () => reflector.Count);
+            metrics.AddGauge("paxos_operator_list_age_seconds", [("resource", reflector.Resource)], () => reflector.ListAge.TotalSeconds);
         }
     }
 

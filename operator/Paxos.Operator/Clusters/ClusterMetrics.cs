@@ -7,11 +7,11 @@ namespace Paxos.Operator.Clusters;
 /// <summary>Tells Prometheus which clusters exist, so that it can miss one whose nodes it never scrapes.</summary>
 internal sealed class ClusterMetrics(OperatorMetrics metrics, EntityStore<ClusterResource> resources) : IHostedService
 {
-    // Prometheus gives the label "namespace" to the operator's own pod. Kubernetes allows no character in these names that needs escaping.
+    // Prometheus gives the label "namespace" to the operator's own pod.
     public Task StartAsync(CancellationToken cancellationToken)
     {
         metrics.AddInfo("paxos_operator_cluster_info", () => resources.All.Where(cluster => cluster.Metadata.DeletionTimestamp is null)
-            .Select(ObjectKey.Of).Select(key => $"cluster_namespace=\"{key.Namespace}\",paxos_dev_cluster=\"{key.Name}\""));
+            .Select(ObjectKey.Of).Select(key => new[] { ("cluster_namespace", key.Namespace), ("paxos_dev_cluster", key.Name) }));
         return Task.CompletedTask;
     }
 

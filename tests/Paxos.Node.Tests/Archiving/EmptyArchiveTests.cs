@@ -1,4 +1,5 @@
 using Microsoft.AspNetCore.Http;
+using Paxos.Api.Files;
 using Paxos.Backup.Origins;
 using Paxos.Backup.Reading;
 using Paxos.Backup.Storage;
@@ -73,8 +74,12 @@ public sealed class EmptyArchiveTests : IDisposable
     [InlineData(true, @"2 1 0:50 / /srv/my\040backups ro", @"3 2 0:50 / /srv/my\040backups rw")]
     [InlineData(false, @"2 1 8:1 /@/srv/my\040backups /srv/my\040backups rw")]
     [InlineData(false, "2 1 8:2 / /srv rw")]
-    public void A_folder_that_is_mounted_on_itself_has_no_volume(bool hasVolume, params string[] mounts) =>
-        Assert.Equal(hasVolume, MountPoints.HasVolume(["1 0 8:1 /@ / rw", .. mounts], "/srv/my backups"));
+    public void A_folder_that_is_mounted_on_itself_has_no_volume(bool hasVolume, params string[] mounts)
+    {
+        var table = MountTable.Parse(mounts.Prepend("1 0 8:1 /@ / rw").Select(line => $"{line} - btrfs /dev/sda1 rw"));
+
+        Assert.Equal(hasVolume, MountTable.HasVolume(table, "/srv/my backups"));
+    }
 
     private static Origin Load(string text)
     {

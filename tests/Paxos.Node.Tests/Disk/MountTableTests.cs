@@ -1,4 +1,4 @@
-using Paxos.Node.Disk.Linux;
+using Paxos.Api.Files;
 
 namespace Paxos.Node.Tests.Disk;
 
@@ -22,5 +22,5 @@ public sealed class MountTableTests
     [InlineData("/failed/x", false)]
     [InlineData("/home", false)]
     public void A_mount_for_reading_is_not_taken_for_a_disk_that_became_read_only(string path, bool isSet) =>
-        Assert.Equal(isSet, MountTable.IsMountedReadOnly(Mounts, path));
+        Assert.Equal(isSet, MountTable.IsMountedReadOnly(MountTable.Parse(Mounts), path));
 }

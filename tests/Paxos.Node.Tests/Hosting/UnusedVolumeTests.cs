@@ -1,4 +1,4 @@
-using Paxos.Node.Disk.Linux;
+using Paxos.Api.Files;
 using Paxos.Node.Hosting;
 
 namespace Paxos.Node.Tests.Hosting;

@@ -24,7 +24,7 @@ internal sealed partial class RestoreLoader(
     Inbox inbox,
     RoleReader reader,
     NodeGate node,
-    SystemdNotifier systemd,
+    SystemdReporter systemd,
     TimeProvider time,
     ILogger<RestoreLoader> logger) : IHostMessageHandler, IStatusContributor
 {
@@ -173,7 +173,7 @@ internal sealed partial class RestoreLoader(
             reportedAt = time.GetTimestamp();
             progress = text;
             LogProgress(text);
-            systemd.ExtendTimeoutAsync(text, CancellationToken.None).GetAwaiter().GetResult();
+            systemd.ExtendTimeout(text);
         }
     }
 

@@ -1,6 +1,7 @@
 using System.Globalization;
 using System.Text;
 using Microsoft.Win32.SafeHandles;
+using Paxos.Api.Files;
 using Paxos.Disk;
 
 namespace Paxos.Node.Disk.Linux;
@@ -109,7 +110,7 @@ internal sealed class DataFolder : IDisposable
     // remounted it after an I/O error, which means that the disk has failed.
     private static bool IsReadOnlyOnPurpose(DiskException failure, string folder) => failure.Errno is Errno.EROFS
         && (!File.Exists(Path.Combine(folder, LockName))
-            || MountTable.IsMountedReadOnly(File.ReadLines(MountTable.Path), folder));
+            || MountTable.IsMountedReadOnly(MountTable.Read(), folder));
 
     private static void TakeLock(LinuxDiskFile file, string folder)
     {

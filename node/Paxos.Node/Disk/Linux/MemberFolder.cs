@@ -1,3 +1,4 @@
+using Paxos.Api.Files;
 using Paxos.Backup.Etcd;
 using Paxos.Disk;
 using Paxos.Node.Settings.Etcd;
@@ -203,7 +204,7 @@ internal sealed class MemberFolder(string parent) : MemberLayout(parent)
                 + "Nothing was changed. Move away either member/, or acceptor/ and learner/.");
         }
 
-        var mounts = File.Exists(MountTable.Path) ? MountTable.Parse(File.ReadLines(MountTable.Path)) : [];
+        var mounts = MountTable.Read();
         bool IsBound(DirectoryInfo folder) => folder.LinkTarget is [not '/', ..] || mounts.Exists(mount => mount.Point == folder.FullName);
         if (roles.Append(Name).FirstOrDefault(name => IsBound(new DirectoryInfo($"{Parent}/{name}"))) is { } bound)
         {

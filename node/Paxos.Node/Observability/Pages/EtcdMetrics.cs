@@ -1,4 +1,5 @@
 using Grpc.Core;
+using Paxos.Api.Text;
 using Paxos.Node.Telemetry;
 using Paxos.Node.Telemetry.Metering;
 using Paxos.Protocol.Store;
@@ -26,14 +27,15 @@ internal static class EtcdMetrics
         WritePeers(text, status, meters.Peers);
         if (status.Acceptor is not null)
         {
-            text.Histogram("etcd_disk_wal_fsync_duration_seconds", "Journal write and fsync latency.").Samples(meters.AcceptorWrites);
+            text.Histogram("etcd_disk_wal_fsync_duration_seconds", "Journal write and fsync latency.")
+                .Samples(meters.AcceptorWrites.Read());
         }
 
         if (status.Learner is { } learner)
         {
             WriteStore(text, learner, learner.Operations);
             text.Histogram("etcd_disk_backend_commit_duration_seconds", "Latency of a write to the learner's log, without fsync.")
-                .Samples(meters.LearnerWrites);
+                .Samples(meters.LearnerWrites.Read());
         }
 
         if (status.Client is { } client)
@@ -99,7 +101,7 @@ internal static class EtcdMetrics
         text.Counter("etcd_network_peer_sent_failures_total", "Streams to another node that ended or could not be opened.");
         peers.ForEach(peer => text.Sample(peer.Value.Failures.Value, ("To", peer.Id)));
         text.Histogram("etcd_network_peer_round_trip_time_seconds", "Round trips of gossip's probes.");
-        peers.ForEach(peer => text.Samples(peer.Value.RoundTrips, ("To", peer.Id)));
+        peers.ForEach(peer => text.Samples(peer.Value.RoundTrips.Read(), ("To", peer.Id)));
     }
 
     private static void WriteCalls(PrometheusText text, IReadOnlyList<CallMeter> calls)
@@ -123,14 +125,14 @@ internal static class EtcdMetrics
         text.Histogram("grpc_server_handling_seconds", "Latency of calls of etcd's API.");
         foreach (var call in calls.Where(call => call.Started.Value > 0))
         {
-            text.Samples(call.Durations, LabelsOf(call.Method));
+            text.Samples(call.Durations.Read(), LabelsOf(call.Method));
         }
 
         text.Histogram("etcd_server_request_duration_seconds", "How long requests to the store took.");
         foreach (var call in calls.Where(call => call is { RequestType: not null, Started.Value: > 0 }))
         {
-            text.Samples(call.Successes, ("success", "true"), ("type", call.RequestType!));
-            text.Samples(call.Failures, ("success", "false"), ("type", call.RequestType!));
+            text.Samples(call.Successes.Read(), ("success", "true"), ("type", call.RequestType!));
+            text.Samples(call.Failures.Read(), ("success", "false"), ("type", call.RequestType!));
         }
     }
 

@@ -1,3 +1,4 @@
+using Paxos.Api.Text;
 using Paxos.Node.Telemetry;
 using Paxos.Node.Telemetry.Events;
 using Paxos.Node.Telemetry.Logging;

@@ -20,6 +20,9 @@ internal sealed class DurationHistogram(double[] bounds)
         ticks.Add(duration.Ticks);
     }
 
+    /// <summary>The cumulative buckets and the sum.</summary>
+    public ((double Seconds, long Count)[] Buckets, TimeSpan Sum) Read() => ([.. ReadCumulative()], Sum);
+
     /// <summary>For each bound, and last for infinity, the number of durations up to it.</summary>
     public IEnumerable<(double Seconds, long Count)> ReadCumulative()
     {

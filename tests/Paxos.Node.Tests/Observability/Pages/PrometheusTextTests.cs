@@ -1,4 +1,4 @@
-using Paxos.Node.Observability.Pages;
+using Paxos.Api.Text;
 using Paxos.Node.Telemetry.Metering;
 
 namespace Paxos.Node.Tests.Observability.Pages;
@@ -13,7 +13,7 @@ public sealed class PrometheusTextTests
         Array.ForEach([1, 1.5, 9], seconds => histogram.Add(TimeSpan.FromSeconds(seconds)));
         var text = new PrometheusText();
 
-        text.Histogram("t", "Time.").Samples(histogram, ("a", "b"));
+        text.Histogram("t", "Time.").Samples(histogram.Read(), ("a", "b"));
 
         Assert.Equal(
             """

@@ -1,15 +1,15 @@
 using System.Globalization;
 using System.Text;
-using Paxos.Node.Telemetry.Metering;
 
-namespace Paxos.Node.Observability.Pages;
+namespace Paxos.Api.Text;
 
 /// <summary>
 /// Writes Prometheus' text exposition format 0.0.4: for each metric a HELP and a TYPE line, then its samples. A client library would keep
 /// its own registry, a second copy of the status.
 /// </summary>
-internal sealed class PrometheusText
+public sealed class PrometheusText
 {
+    /// <summary>The media type of the text.</summary>
     public const string ContentType = "text/plain; version=0.0.4; charset=utf-8";
 
     private readonly StringBuilder text = new();
@@ -34,15 +34,16 @@ internal sealed class PrometheusText
     public PrometheusText Histogram(string name, string help) => Family(name, "histogram", help);
 
     /// <summary>Adds buckets, sum and count to the histogram that was started last.</summary>
-    public void Samples(DurationHistogram histogram, params ReadOnlySpan<(string Name, string Value)> labels)
+    /// <param name="histogram">For each bound, and last for infinity, the number of durations up to it; and the sum of all.</param>
+    public void Samples(
+        ((double Seconds, long Count)[] Buckets, TimeSpan Sum) histogram, params ReadOnlySpan<(string Name, string Value)> labels)
     {
-        var buckets = histogram.ReadCumulative().ToList();
-        foreach (var (seconds, count) in buckets)
+        foreach (var (seconds, count) in histogram.Buckets)
         {
             Line("_bucket", count, [.. labels, ("le", Format(seconds))]);
         }
 
-        Line("_sum", histogram.Sum.TotalSeconds, labels).Line("_count", buckets[^1].Count, labels);
+        Line("_sum", histogram.Sum.TotalSeconds, labels).Line("_count", histogram.Buckets[^1].Count, labels);
     }
 
     /// <summary>Adds a sample for each state: 1 for the current one, 0 for the others.</summary>
@@ -54,6 +55,7 @@ internal sealed class PrometheusText
         }
     }
 
+    /// <summary>All that was written.</summary>
     public override string ToString() => text.ToString();
 
     private static string Format(double value) => value switch
