@@ -47,7 +47,7 @@ internal static class RestoreCommands
             var (replay, id, pinnedPoint) = await ReplayAsync(access, point, context, cancellationToken);
 
             // The node settings that start with "begin" configure the restore source.
-            var settings = new JsonObject { ["beginFrom"] = $"{access.Location}#{pinnedPoint}" };
+            var settings = new JsonObject { ["restoreFrom"] = $"{access.Location}#{pinnedPoint}" };
             (string Name, string? Path)[] files =
                 [("beginKeyFile", access.KeyFile), ("beginCredentials", access.Credentials), ("beginCaFile", access.CaFile)];
             foreach (var file in files.Where(file => file.Path is not null))

@@ -129,7 +129,7 @@ internal sealed class LocalArchive
         context.WriteError($"{location} can be restored: {loaded.Store.KeyCount} keys at {loaded.Command.Origin}.");
 
         // The point is not pinned to the state just tested: running nodes upload the rest of their log when they stop.
-        return ToYaml([("beginFrom", $"{location}#{point}".TrimEnd('#')), .. restoreFiles.ToSettings(access)]);
+        return ToYaml([("restoreFrom", $"{location}#{point}".TrimEnd('#')), .. restoreFiles.ToSettings(access)]);
     }
 
     // Reuses the key, credentials and CA files saved by the previous 'local up', if the restore source is the saved archive or no new

@@ -21,15 +21,7 @@ internal sealed class CommandLineSettings
         root = new RootCommand();
         root.Options.Clear();
         root.Directives.Clear();
-        foreach (var (setting, option) in options)
-        {
-            if (setting.UnderAlias is { } alias)
-            {
-                option.Aliases.Add(alias.OptionName);
-            }
-
-            root.Options.Add(option);
-        }
+        options.ForEach(pair => root.Options.Add(pair.Option));
     }
 
     public IReadOnlyList<SettingValue> Read(IReadOnlyList<string> arguments, SettingErrors errors)

@@ -42,11 +42,6 @@ internal static class HelpText
         var fallback = setting.DefaultText ?? setting.Default;
         var names = setting.IsInFile ? $"{setting.EnvironmentName}, {setting.FileKey}" : setting.EnvironmentName;
         text.WriteLine($"      {(fallback is null ? "No default" : $"Default: {fallback}")}. Also: {names}.");
-        if (setting.UnderAlias is { } alias)
-        {
-            text.WriteLine($"      Older names: {alias.OptionName}, {alias.EnvironmentName}, {alias.FileKey}.");
-        }
-
         text.WriteLine();
     }
 }

@@ -23,7 +23,7 @@ internal sealed record Setting(string Name, string Unit, string? Default, Settin
     /// <summary>Describes the default in the help text where it is no fixed value.</summary>
     public string? DefaultText { get; init; }
 
-    /// <summary>A name from an earlier release, which keeps working in all three forms.</summary>
+    /// <summary>Another name of its variable and file key, which our tools have written into pods, stacks and files.</summary>
     public string? Alias { get; init; }
 
     /// <summary>The setting under its alias; null if it has none.</summary>

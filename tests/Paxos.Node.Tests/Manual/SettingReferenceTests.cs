@@ -37,6 +37,6 @@ public sealed class SettingReferenceTests
         $"{Code(setting.OptionName)}<br>{Code(setting.EnvironmentName)}",
         setting.DefaultText ?? Code(setting.Default),
         setting.Rule == SettingRule.NotEmpty ? setting.Unit : (setting.IsList ? "a list, each " : "") + setting.Rule.Requirement,
-        setting.UnderAlias is { } alias ? $"{setting.Help}. Older name: {Code(alias.OptionName)}." : $"{setting.Help}.",
+        setting.UnderAlias is { } alias ? $"{setting.Help}. Also read as {Code(alias.EnvironmentName)}." : $"{setting.Help}.",
     ];
 }

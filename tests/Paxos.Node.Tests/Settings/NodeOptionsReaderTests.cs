@@ -43,10 +43,8 @@ public sealed class NodeOptionsReaderTests
 
     [Theory]
     [InlineData("--restore-from /a", "", true)]
-    [InlineData("--begin-from /a", "", true)]
     [InlineData("", "PAXOS_RESTORE_FROM", true)]
     [InlineData("", "PAXOS_BEGIN_FROM", true)]
-    [InlineData("--restore-from /a --begin-from /b", "", false)]
     [InlineData("", "PAXOS_RESTORE_FROM PAXOS_BEGIN_FROM", false)]
     public void The_restore_source_is_given_under_one_of_its_two_names(string flags, string variables, bool isValid)
     {
