@@ -19,10 +19,10 @@ internal static class Load
     public static readonly TimeSpan Timeout = TimeSpan.FromSeconds(30);
 
     /// <summary>Runs against a system.</summary>
-    public static EtcdMeasurement On(ISystem system) => new(system.Endpoints, new(Keys, BenchKeys.Folder), ValueBytes, Timeout);
+    public static BenchLoad On(ISystem system) => new(system.Endpoints, new(Keys, BenchKeys.Folder), ValueBytes, Timeout);
 
     /// <summary>Writes values of one size under keys of their own.</summary>
     public static Task FillAsync(ISystem system, int mebibytes, int valueBytes) =>
-        new EtcdMeasurement(system.Endpoints, new((int)(((long)mebibytes << 20) / valueBytes), BenchKeys.Folder), valueBytes, Timeout)
+        new BenchLoad(system.Endpoints, new((int)(((long)mebibytes << 20) / valueBytes), BenchKeys.Folder), valueBytes, Timeout)
             .FillAsync(CancellationToken.None);
 }

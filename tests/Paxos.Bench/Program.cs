@@ -1,13 +1,6 @@
 using Paxos.Bench;
 using Paxos.Bench.Overload;
 using Paxos.Bench.Recorded;
-using Paxos.Bench.Systems;
-
-if (args is [AnsweringServer.Option, var port])
-{
-    await AnsweringServer.RunAsync(port);
-    return 0;
-}
 
 if (args is [PoliteCaller.Option, var address])
 {

@@ -14,11 +14,11 @@ internal sealed class BenchChannels : IDisposable
 
     private readonly EndpointChannel[] channels;
 
-    /// <param name="count">The number of connections; null: as many as suit the workers, and at least one to each endpoint.</param>
-    public BenchChannels(IReadOnlyList<Endpoint> endpoints, int workers, TimeSpan timeout, int? count = null)
+    /// <summary>Has as many connections as suit the workers, and at least one to each endpoint.</summary>
+    public BenchChannels(IReadOnlyList<Endpoint> endpoints, int workers, TimeSpan timeout)
     {
-        var defaultCount = Math.Min(ChannelsMax, (workers + WorkersPerChannel - 1) / WorkersPerChannel);
-        channels = [.. Enumerable.Range(0, count ?? Math.Max(defaultCount, endpoints.Count))
+        var count = Math.Min(ChannelsMax, (workers + WorkersPerChannel - 1) / WorkersPerChannel);
+        channels = [.. Enumerable.Range(0, Math.Max(count, endpoints.Count))
             .Select(number => new EndpointChannel(endpoints[number % endpoints.Count], timeout))];
     }
 

@@ -40,14 +40,7 @@ internal static class BenchCommand
                 (int)parsed.GetValue(keys),
                 parsed.GetValue(duration) ?? DefaultDuration,
                 parsed.GetValue(warmup) ?? DefaultWarmup);
-            if (parsed.GetValue(etcd) is not null)
-            {
-                await new EtcdBench(context, context.Endpoints, options).RunAsync(cancellationToken);
-                return;
-            }
-
-            var report = await new BenchRun(context, options).RunAsync(cancellationToken);
-            context.Printer.Print(report.ToJson(), report.Write);
+            await new BenchRun(context, options).RunAsync(measuresAll: parsed.GetValue(etcd) is not null, cancellationToken);
         }, ownEndpoints: etcd);
     }
 }

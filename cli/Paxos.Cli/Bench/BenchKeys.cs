@@ -23,10 +23,6 @@ internal sealed class BenchKeys(int count, string prefix)
     /// <summary>The part of a prefix that makes it one run's own.</summary>
     public static string DrawRunName() => $"{RandomNumberGenerator.GetHexString(16, lowercase: true)}/";
 
-    /// <summary>What to say when the keys cannot be deleted.</summary>
-    public string DescribeLeftovers(string reason) =>
-        $"The benchmark's keys could not be deleted: {reason} Delete them with: paxosctl del --prefix {prefix}";
-
     /// <summary>A random, and therefore incompressible, value.</summary>
     public static ByteString RandomValue(int length)
     {

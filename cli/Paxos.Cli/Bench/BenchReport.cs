@@ -4,14 +4,13 @@ using Paxos.Cli.Output;
 namespace Paxos.Cli.Bench;
 
 /// <summary>The throughput and latencies that <c>bench</c> measured, as a table or JSON.</summary>
-/// <param name="Elapsed">The time that was measured; shorter than requested after an interruption.</param>
-internal sealed record BenchReport(BenchOptions Options, TimeSpan Elapsed, BenchCounters Counters)
+internal sealed record BenchReport(BenchOptions Options, LoadResult Result)
 {
     private static readonly (string Name, string JsonName, double Fraction)[] Quantiles =
         [("p50", "p50Ms", 0.5), ("p90", "p90Ms", 0.9), ("p99", "p99Ms", 0.99), ("p99.9", "p999Ms", 0.999)];
 
     /// <summary>Successful operations per second.</summary>
-    public double OperationsPerSecond => Math.Round(Counters.Latencies.Count / Elapsed.TotalSeconds, 1);
+    public double OperationsPerSecond => Math.Round(Result.PerSecond, 1);
 
     public JsonObject ToJson()
     {
@@ -21,20 +20,20 @@ internal sealed record BenchReport(BenchOptions Options, TimeSpan Elapsed, Bench
             ["workers"] = Options.Workers,
             ["sizeBytes"] = Options.ValueBytes,
             ["keys"] = Options.Keys,
-            ["durationSeconds"] = Math.Round(Elapsed.TotalSeconds, 3),
-            ["operations"] = Counters.Latencies.Count,
+            ["durationSeconds"] = Math.Round(Result.Elapsed.TotalSeconds, 3),
+            ["operations"] = Result.Latencies.Count,
             ["opsPerSecond"] = OperationsPerSecond,
         };
         foreach (var (_, name, fraction) in Quantiles)
         {
-            document[name] = Counters.Latencies.Quantile(fraction).TotalMilliseconds;
+            document[name] = Result.Latencies.Quantile(fraction).TotalMilliseconds;
         }
 
-        document["maxMs"] = Counters.Latencies.Longest.TotalMilliseconds;
-        document["failed"] = Counters.Failed;
-        document["failures"] = new JsonObject(Counters.Failures
-            .OrderBy(failure => failure.Key)
-            .Select(failure => KeyValuePair.Create(failure.Key.ToString(), (JsonNode?)failure.Value)));
+        document["maxMs"] = Result.Latencies.Longest.TotalMilliseconds;
+        document["failed"] = Result.Failed;
+        document["failures"] = new JsonObject(Result.Errors
+            .OrderBy(failure => failure.Key, StringComparer.Ordinal)
+            .Select(failure => KeyValuePair.Create(failure.Key, (JsonNode?)failure.Value)));
         return document;
     }
 
@@ -44,15 +43,15 @@ internal sealed record BenchReport(BenchOptions Options, TimeSpan Elapsed, Bench
         {
             ("OPERATION", $"{Options.Operation.ToString().ToLowerInvariant()}, {Options.Workers} workers, "
                 + $"{Options.ValueBytes} bytes, {Options.Keys} keys"),
-            ("MEASURED", $"{Elapsed.TotalSeconds:F1} s"),
+            ("MEASURED", $"{Result.Elapsed.TotalSeconds:F1} s"),
             ("THROUGHPUT", $"{OperationsPerSecond:F1} operations/s"),
         };
         facts.AddRange(Quantiles.Select(quantile => (
             quantile.Name.ToUpperInvariant(),
-            $"{Counters.Latencies.Quantile(quantile.Fraction).TotalMilliseconds:F2} ms")));
-        facts.Add(("MAX", $"{Counters.Latencies.Longest.TotalMilliseconds:F2} ms"));
-        facts.Add(("FAILED", $"{Counters.Failed}"));
-        facts.AddRange(Counters.Failures.OrderBy(failure => failure.Key)
+            $"{Result.Latencies.Quantile(quantile.Fraction).TotalMilliseconds:F2} ms")));
+        facts.Add(("MAX", $"{Result.Latencies.Longest.TotalMilliseconds:F2} ms"));
+        facts.Add(("FAILED", $"{Result.Failed}"));
+        facts.AddRange(Result.Errors.OrderBy(failure => failure.Key, StringComparer.Ordinal)
             .Select(failure => ($"  {failure.Key}", $"{failure.Value}")));
         Table.WriteFacts(output, facts);
     }

@@ -1,10 +1,10 @@
+using System.Text.Json.Nodes;
 using Google.Protobuf;
-using Grpc.Core;
 using Paxos.Cli.CommandLine;
 using Paxos.Cli.Commands;
-using Paxos.Cli.Connections;
 using Paxos.Cli.Failures;
-using Paxos.Node.Protos;
+using Paxos.Cli.Output;
+using Paxos.Node.Protos.Etcd;
 
 namespace Paxos.Cli.Bench;
 
@@ -13,31 +13,40 @@ namespace Paxos.Cli.Bench;
 /// </summary>
 internal sealed class BenchRun(CommandContext context, BenchOptions options)
 {
-    private static readonly TimeSpan ProgressInterval = TimeSpan.FromSeconds(1);
+    private static readonly BenchWorkload[] Workloads = [BenchWorkload.Put, BenchWorkload.Get, BenchWorkload.Txn, BenchWorkload.Watch];
+    private static readonly int[] Workers = [1, 64, 256];
+    private static readonly string[] Titles = ["WORKLOAD", "WORKERS", "OPERATIONS/S", "P50 MS", "P99 MS", "MAX MS", "FAILED"];
 
-    /// <summary>Runs the benchmark. Ctrl-C ends it early, and the report covers the time until then.</summary>
-    /// <exception cref="CommandFailure">No endpoint is available, or every operation failed.</exception>
-    public async Task<BenchReport> RunAsync(CancellationToken cancellationToken)
+    /// <summary>Runs the benchmark and prints the results.</summary>
+    /// <param name="measuresAll">Whether to measure every workload with several numbers of workers, instead of the options' one.</param>
+    /// <exception cref="CommandFailure">No endpoint is available, the keys could not be written, or every operation failed.</exception>
+    public async Task RunAsync(bool measuresAll, CancellationToken cancellationToken)
     {
-        var endpoints = await FindAvailableEndpointsAsync(cancellationToken);
-        using var channels = new BenchChannels(endpoints, options.Workers, context.Timeout);
         var keys = BenchKeys.ForNewRun(options.Keys);
-        var value = BenchKeys.RandomValue(options.ValueBytes);
-        var workers = Enumerable.Range(0, options.Workers)
-            .Select(number => new BenchWorker(number, options, keys, value, channels, context.Timeout))
-            .ToArray();
+        var load = new BenchLoad(await FindAvailableEndpointsAsync(cancellationToken), keys, options.ValueBytes, context.Timeout)
+        {
+            Progress = context.Environment.ErrorIsTerminal ? context.Environment : null,
+        };
         try
         {
-            if (options.Operation != BenchOperation.Write)
+            if (measuresAll || options.Operation != BenchOperation.Write)
             {
-                await FillAsync(workers, cancellationToken);
+                await load.FillAsync(cancellationToken);
             }
 
-            return await MeasureAsync(workers, cancellationToken);
+            await (measuresAll ? MeasureAllAsync(load, cancellationToken) : MeasureOneAsync(load, cancellationToken));
         }
         finally
         {
-            await DeleteKeysAsync(keys);
+            try
+            {
+                await load.ClearAsync();
+            }
+            catch (CommandFailure failure)
+            {
+                context.WriteWarning(
+                    $"The benchmark's keys could not be deleted: {failure.Message} Delete them with: paxosctl del --prefix {keys.Prefix}");
+            }
         }
     }
 
@@ -47,7 +56,7 @@ internal sealed class BenchRun(CommandContext context, BenchOptions options)
         var request = new RangeRequest { Key = ByteString.CopyFromUtf8(BenchKeys.Folder) };
         var endpoints = await context.FindEndpointsAsync(cancellationToken);
         var checks = await Task.WhenAll(endpoints.Select(endpoint =>
-            context.TryCallAsync(endpoint, (channel, call) => channel.Store.RangeAsync(request, call), cancellationToken)));
+            context.TryCallAsync(endpoint, (channel, call) => channel.Etcd.Keys.RangeAsync(request, call), cancellationToken)));
         var failures = checks.Select(check => check.Failure).OfType<CommandFailure>().ToArray();
         if (failures.Length == checks.Length)
         {
@@ -63,74 +72,49 @@ internal sealed class BenchRun(CommandContext context, BenchOptions options)
         return [.. endpoints.Where((_, index) => checks[index].Failure is null)];
     }
 
-    private static async Task FillAsync(BenchWorker[] workers, CancellationToken cancellationToken)
+    // Ctrl-C ends it early, and the report covers the time until then.
+    private async Task MeasureOneAsync(BenchLoad load, CancellationToken cancellationToken)
     {
-        try
+        var workload = options.Operation switch
         {
-            await Task.WhenAll(workers.Select(worker => worker.FillAsync(cancellationToken)));
+            BenchOperation.Write => BenchWorkload.Put,
+            BenchOperation.Read => BenchWorkload.Get,
+            _ => BenchWorkload.Mixed,
+        };
+        var result = await load.RunAsync(workload, options.Workers, options.Warmup, options.Duration, cancellationToken);
+        if (result.Latencies.Count == 0)
+        {
+            var reasons = string.Join(", ", result.Errors.Select(failure => $"{failure.Value} {failure.Key}"));
+            throw CommandFailure.Unreachable($"No operation succeeded{(reasons.Length == 0 ? " in the time measured" : $": {reasons}")}.");
         }
-        catch (RpcException exception)
+
+        var report = new BenchReport(options, result);
+        context.Printer.Print(report.ToJson(), report.Write);
+    }
+
+    private async Task MeasureAllAsync(BenchLoad load, CancellationToken cancellationToken)
+    {
+        var rows = new List<JsonObject>();
+        foreach (var (workload, workers) in Workloads.SelectMany(workload => Workers.Select(workers => (workload, workers))))
         {
+            var result = await load.RunAsync(workload, workers, options.Warmup, options.Duration, cancellationToken);
             cancellationToken.ThrowIfCancellationRequested();
-            throw CommandFailure.Unreachable(
-                $"The keys to read could not be written ({exception.StatusCode}): {exception.Status.Detail}");
-        }
-    }
-
-    private async Task<BenchReport> MeasureAsync(BenchWorker[] workers, CancellationToken cancellationToken)
-    {
-        var counters = new BenchCounters();
-        var window = new BenchWindow(options.Warmup, options.Duration);
-        var work = Task.WhenAll(workers.Select(worker => worker.RunAsync(window, counters, cancellationToken)));
-        await ShowProgressAsync(window, counters, work, cancellationToken);
-        window.Close();
-        await work;
-        if (counters.Latencies.Count == 0)
-        {
-            var reasons = string.Join(", ", counters.Failures.Select(failure => $"{failure.Value} {failure.Key}"));
-            throw CommandFailure.Unreachable(
-                $"No operation succeeded{(reasons.Length == 0 ? " in the time measured" : $": {reasons}")}.");
-        }
-
-        return new BenchReport(options, window.Elapsed, counters);
-    }
-
-    private async Task ShowProgressAsync(
-        BenchWindow window, BenchCounters counters, Task work, CancellationToken cancellationToken)
-    {
-        while (!window.IsOver && !cancellationToken.IsCancellationRequested)
-        {
-            await Task.WhenAny(work, Task.Delay(ProgressInterval, cancellationToken));
-            if (context.Environment.ErrorIsTerminal)
+            var name = workload.ToString().ToLowerInvariant();
+            rows.Add(new JsonObject
             {
-                var elapsed = window.Elapsed.TotalSeconds;
-                var totalSeconds = options.Duration.TotalSeconds;
-                var rate = elapsed > 0 ? counters.Latencies.Count / elapsed : 0;
-                var line = $"\r{elapsed:F0}s of {totalSeconds:F0}s  {rate:F0} operations/s  {counters.Failed} failed ";
-                await context.Environment.Error.WriteAsync(line);
-            }
+                ["workload"] = name,
+                ["workers"] = workers,
+                ["opsPerSecond"] = Math.Round(result.PerSecond, 1),
+                ["p50Ms"] = result.Latencies.Quantile(0.5).TotalMilliseconds,
+                ["p99Ms"] = result.Latencies.Quantile(0.99).TotalMilliseconds,
+                ["maxMs"] = result.Latencies.Longest.TotalMilliseconds,
+                ["failed"] = result.Failed,
+            });
+            await context.Environment.Error.WriteLineAsync($"{name}, {workers} workers: done");
         }
 
-        if (context.Environment.ErrorIsTerminal)
-        {
-            await context.Environment.Error.WriteLineAsync();
-        }
-    }
-
-    private async Task DeleteKeysAsync(BenchKeys keys)
-    {
-        var prefix = ByteString.CopyFromUtf8(keys.Prefix);
-        var request = new DeleteRangeRequest { Key = prefix, RangeEnd = StoreKey.EndOfPrefix(prefix) };
-        try
-        {
-            await context.CallAsync(
-                Effect.Changes,
-                (channel, call) => channel.Store.DeleteRangeAsync(request, call),
-                CancellationToken.None);
-        }
-        catch (CommandFailure failure)
-        {
-            context.WriteWarning(keys.DescribeLeftovers(failure.Message));
-        }
+        context.Printer.Print(
+            new JsonArray([.. rows]),
+            output => Table.Write(output, Titles, rows.Select(row => row.Select(cell => cell.Value!.ToString()).ToArray())));
     }
 }

@@ -37,7 +37,7 @@ internal sealed class CloudCosts(BenchArguments arguments, GoClient client, Text
                 continue;
             }
 
-            await using var far = await SystemStart.RunAsync(name, arguments.Other, arguments.Etcd, Place.Regions);
+            await using var far = await SystemStart.RunAsync(name, arguments, Place.Regions);
             var lost = (await client.RunAsync(far, Holding, LeaseSeconds)).Failed;
             figures.Add(new($"{name}: leases lost across regions, of 20,000 of 10 s", lost, "", AtMost: hasGoals ? 0 : null));
         }
@@ -55,7 +55,7 @@ internal sealed class CloudCosts(BenchArguments arguments, GoClient client, Text
 
     private async Task<double> MeasureBytesAsync(string name)
     {
-        await using var system = await SystemStart.RunAsync(name, arguments.Other, arguments.Etcd, Place.Zones);
+        await using var system = await SystemStart.RunAsync(name, arguments, Place.Zones);
         var before = await ReadWrittenBytesAsync();
         await client.RunAsync(system, Filling, seconds: 1);
         return (await ReadWrittenBytesAsync() - before) / (double)Members / Puts / ValueBytes;

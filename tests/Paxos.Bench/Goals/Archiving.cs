@@ -1,10 +1,9 @@
-using System.Diagnostics;
 using Paxos.Backup.Format;
 using Paxos.Backup.Reading;
 using Paxos.Backup.Storage;
-using Paxos.Bench.Changing;
 using Paxos.Bench.Output;
 using Paxos.Bench.Systems;
+using Paxos.Cli.Bench;
 
 namespace Paxos.Bench.Goals;
 
@@ -27,17 +26,19 @@ internal sealed class Archiving(int rounds, TextWriter progress)
         }
     }
 
+    private static Task<LoadResult> PutAsync(PaxosCluster system, TimeSpan duration) =>
+        Load.On(system).RunAsync(BenchWorkload.Put, Load.Writers, TimeSpan.Zero, duration, CancellationToken.None);
+
     private static async Task<(double Rate, double Memory)> WriteAsync(PaxosCluster system)
     {
-        await using var writes = new SteadyWrites(system.Cluster);
-        var clock = Stopwatch.StartNew();
+        var writes = PutAsync(system, Round);
         var memory = 0.0;
-        for (; clock.Elapsed < Round; await Task.Delay(200))
+        for (; !writes.IsCompleted; await Task.Delay(200))
         {
             memory = Math.Max(memory, ProcessUsage.ResidentMebibytes(system.ProcessIds[0]));
         }
 
-        return (writes.Answered / clock.Elapsed.TotalSeconds, memory);
+        return ((await writes).PerSecond, memory);
     }
 
     private async Task<IReadOnlyList<Figure>> MeasureAsync(string folder)
@@ -62,10 +63,11 @@ internal sealed class Archiving(int rounds, TextWriter progress)
             }
         }
 
-        await using var writes = new SteadyWrites(archiving.Cluster);
+        var writes = PutAsync(archiving, Round * 2);
         await Task.Delay(Round * 1.5);
         var killedAt = DateTimeOffset.UtcNow;
         await Task.WhenAll(archiving.Members.Select(member => member.KillAsync()));
+        await writes;
         using var archive = new ArchiveAccess(new ArchiveLocation(null, folder)).Open(_ => null, CancellationToken.None);
         var lost = killedAt - RestorePlan.Make(archive, new()).History.LastWrite!.Value;
         return

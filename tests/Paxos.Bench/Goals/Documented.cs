@@ -19,9 +19,9 @@ internal sealed class Documented(int seconds, int kills, TextWriter progress)
         await using var system = await PaxosCluster.StartApartAsync(new ClusterShape());
         var idle = await Idle.MeasureAsync(system.Cluster);
         await BuiltInClient.FillAsync(system);
-        var writes = await BuiltInClient.RunAsync(system, new Run(EtcdWorkload.Put, Load.Writers), seconds);
-        var reads = await BuiltInClient.RunAsync(system, new Run(EtcdWorkload.Get, Load.Writers), seconds);
-        var lone = await BuiltInClient.RunAsync(system, new Run(EtcdWorkload.Put, 1), seconds);
+        var writes = await BuiltInClient.RunAsync(system, new Run(BenchWorkload.Put, Load.Writers), seconds);
+        var reads = await BuiltInClient.RunAsync(system, new Run(BenchWorkload.Get, Load.Writers), seconds);
+        var lone = await BuiltInClient.RunAsync(system, new Run(BenchWorkload.Put, 1), seconds);
         var failover = ResultTables.Percentile(waits, 0.95);
         return
         [

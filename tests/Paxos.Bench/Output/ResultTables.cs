@@ -1,6 +1,4 @@
-using Paxos.Bench.Changing;
 using Paxos.Bench.Goals;
-using Paxos.Bench.Growing;
 using Paxos.Bench.Rounds;
 using Paxos.Bench.Stages;
 using static Paxos.Bench.Output.Table;
@@ -14,11 +12,6 @@ internal static class ResultTables
 
     public static Table Of(IReadOnlyList<Figure> figures) =>
         new(["figure", "measured", "details"], figures.Select(figure => Row(figure.Name, figure.Amount, figure.Details)));
-
-    public static Table Of(IReadOnlyList<RunSamples> results) => new(
-        ["run", "system", "/s", .. Details],
-        results.GroupBy(result => result.Run).SelectMany(run => run.Select(result =>
-            Row([result == run.First() ? $"{run.Key}" : "", result.System, .. Cells(result.Median)]))));
 
     public static Table Of(IReadOnlyList<PairedResult> results) => new(
         [$"a second (ratio to {results[0].System} ± standard error)", .. results.Select(result => result.System).Distinct()],
@@ -48,27 +41,6 @@ internal static class ResultTables
     public static Table Of(IReadOnlyDictionary<string, IReadOnlyList<double>> failovers) => new(
         ["ms until a write is answered after a kill of the leader", "kills", "p50", "p95", "most"],
         failovers.Select(system => Spread(system.Key, system.Value.Select(seconds => seconds * 1_000))));
-
-    public static Table Of(Curve curve, IEnumerable<Point> points)
-    {
-        string[] beside = curve.Beside is { Title: var title } ? [title] : [];
-        return new(
-            [curve.Name, .. curve.Workloads.SelectMany(kind => Row([$"{kind} /s".ToLowerInvariant(), .. Details, .. beside]))],
-            points.GroupBy(point => point.At).Select(step => Row([curve.Label(step.Key), .. step.SelectMany(point =>
-                Cells(point.Median).Concat(beside.Select(_ => Text($"{curve.Beside!.Value.Of(point):#,0.#}"))))])));
-    }
-
-    public static Table Of(ChangeResults results) => new(
-        ["ms", "samples", "p50", "p95", "most"],
-        [
-            Spread("longest pause of writes, with a change", results.Changes.Select(change => change.PauseMs)),
-            .. results.Changes.GroupBy(change => change.Kind, change => change.PauseMs).Select(kind => Spread($"… {kind.Key}", kind)),
-            Spread("… until the new epoch has started", results.Changes.Select(change => change.SwitchPauseMs)),
-            Spread("longest pause of writes, without a change", results.Changes.Select(change => change.PauseWithoutChangeMs)),
-            Spread("time until the change is complete", results.Changes.Select(change => change.CompleteMs)),
-            Spread("time until an emptied acceptor votes, beyond the wait of `replace-after`", results.HealingMs),
-        ],
-        Text($"{results.Answered:#,0} writes were answered, and {results.Failed} failed."));
 
     public static Table Of(SecurityResults results) => new(
         [$"{SecurityCosts.Puts}", "/s", .. Details, "baseline", "ratio", "min", "max"],

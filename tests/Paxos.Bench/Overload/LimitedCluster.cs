@@ -45,7 +45,7 @@ internal sealed class LimitedCluster : IAsyncDisposable
                 return cluster;
             }
 
-            var program = name == SystemStart.Other ? arguments.Other! : await PaxosCluster.FindNodeAsync();
+            var program = await SystemStart.FindProgramAsync(name, arguments);
             cluster.system = await PaxosCluster.StartAsync(
                 name,
                 isApart ? new ClusterShape().Place() : PaxosCluster.PlaceCombined(),

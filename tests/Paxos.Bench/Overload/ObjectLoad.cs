@@ -36,15 +36,6 @@ internal sealed class ObjectLoad(Uri address, long mebibytes, TextWriter progres
         await CompactAsync();
     }
 
-    /// <summary>Updates every hundredth object, and compacts.</summary>
-    /// <returns>The revision.</returns>
-    public async Task<long> UpdateOnePercentAsync()
-    {
-        await WriteAsync(Count / 100, number => 100 * (int)number, compactsEvery: long.MaxValue);
-        await CompactAsync();
-        return revisions.Max();
-    }
-
     /// <summary>Deletes seven of each eight neighbouring objects, which leaves no value file empty, and compacts.</summary>
     public async Task ThinOutAsync()
     {

@@ -1,3 +1,5 @@
+using Paxos.Bench.Systems;
+
 namespace Paxos.Bench.Overload;
 
 /// <summary>Runs the parts under memory limits, each on a new cluster of each system.</summary>
@@ -70,6 +72,6 @@ internal sealed class OverloadParts(BenchArguments arguments, TextWriter progres
         return await new Flood(options, seconds).MeasureAsync(cluster);
     }
 
-    private Task<LimitedCluster> StartAsync(string name) =>
-        LimitedCluster.StartAsync(name, arguments, name == "apart", options.QuotaMebibytes, _ => options.LimitMebibytes);
+    private Task<LimitedCluster> StartAsync(string name) => LimitedCluster.StartAsync(
+        name, arguments, SystemStart.IsApart(name, arguments), options.QuotaMebibytes, _ => options.LimitMebibytes);
 }

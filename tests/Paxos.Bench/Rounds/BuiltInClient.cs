@@ -1,8 +1,6 @@
-using System.Diagnostics;
 using Google.Protobuf;
 using Paxos.Bench.Systems;
 using Paxos.Cli.Bench;
-using Paxos.Node.Protos.Etcd;
 
 namespace Paxos.Bench.Rounds;
 
@@ -17,7 +15,7 @@ internal static class BuiltInClient
         await Load.On(system).FillAsync(CancellationToken.None);
 
         // The just-in-time compiler must have compiled the client before the first round.
-        await RunAsync(system, new Run(EtcdWorkload.Get, Load.Writers), seconds: 5);
+        await RunAsync(system, new Run(BenchWorkload.Get, Load.Writers), seconds: 5);
     }
 
     public static Task<Sample> RunAsync(ISystem system, Run run, int seconds) =>
@@ -31,15 +29,11 @@ internal static class BuiltInClient
         var value = ByteString.CopyFrom(new byte[Load.ValueBytes]);
         using var channels = new BenchChannels(system.Endpoints, Load.Writers, Load.Timeout);
         var next = 0;
-        var clock = Stopwatch.StartNew();
-        await Task.WhenAll(Enumerable.Range(0, Load.Writers).Select(async writer =>
-        {
-            var store = channels.ChannelFor(writer, failures: 0).Etcd.Keys;
-            for (var number = Interlocked.Increment(ref next); number <= puts; number = Interlocked.Increment(ref next))
-            {
-                await store.PutAsync(new PutRequest { Key = names[number % keys], Value = value });
-            }
-        }));
-        return puts / clock.Elapsed.TotalSeconds;
+        var loop = new ClosedLoop(channels, new LoadPlan(Load.Writers) { Requests = puts });
+        var result = await loop.RunAsync(
+            (_, channel) => channel.Etcd.Keys.PutAsync(new() { Key = names[Interlocked.Increment(ref next) % keys], Value = value })
+                .ResponseAsync,
+            CancellationToken.None);
+        return result.Failed == 0 ? result.PerSecond : throw new InvalidOperationException($"{result.Failed} of {puts} puts failed.");
     }
 }

@@ -39,17 +39,16 @@ internal sealed class GoClient(string program)
         string[] arguments = [$"--endpoints={endpoints}", $"--duration={seconds}s", .. load.Options.Split(' ')];
         using var process = Process.Start(new ProcessStartInfo(program, arguments) { RedirectStandardOutput = true })!;
         await ReadLineAsync();
-        var before = await Sampling.SpentAsync(system);
+        var before = Sampling.ProcessorTimeOf(system);
         var outcome = JsonSerializer.Deserialize<Outcome>(await ReadLineAsync(), JsonSerializerOptions.Web)!;
-        var after = await Sampling.SpentAsync(system);
+        var after = Sampling.ProcessorTimeOf(system);
         await process.WaitForExitAsync();
         return new Sample(
             outcome.Answered / outcome.Seconds,
             outcome.MedianMilliseconds,
             outcome.SlowMilliseconds,
             outcome.TailMilliseconds,
-            (after.Processor - before.Processor).TotalMicroseconds / outcome.Answered,
-            (after.AllocatedBytes - before.AllocatedBytes) / 1024 / outcome.Answered,
+            (after - before).TotalMicroseconds / outcome.Answered,
             outcome.Failed);
 
         async Task<string> ReadLineAsync() =>

@@ -40,7 +40,7 @@ internal sealed class Paired(BenchArguments arguments, TextWriter progress)
                 foreach (var system in systems)
                 {
                     await Load.On(system).FillAsync(CancellationToken.None);
-                    await Load.On(system).RunAsync(EtcdWorkload.Put, Load.Writers, TimeSpan.Zero, FirstLoad, CancellationToken.None);
+                    await Load.On(system).RunAsync(BenchWorkload.Put, Load.Writers, TimeSpan.Zero, FirstLoad, CancellationToken.None);
                 }
 
                 foreach (var (run, results) in runs)
@@ -72,10 +72,10 @@ internal sealed class Paired(BenchArguments arguments, TextWriter progress)
                 var all = system.Endpoints;
                 var first = turn % system.Endpoints.Count;
                 var keys = new BenchKeys(Load.Keys, BenchKeys.Folder);
-                var load = new EtcdMeasurement([.. all.Skip(first), .. all.Take(first)], keys, arguments.ValueBytes, Load.Timeout);
-                var (counters, elapsed) = await load.RunAsync(run.Workload, run.Workers, Warmup, Turn, CancellationToken.None);
-                rates[index] += counters.Latencies.Count / elapsed.TotalSeconds / Turns;
-                results[index].Failed += counters.Failed;
+                var load = new BenchLoad([.. all.Skip(first), .. all.Take(first)], keys, arguments.ValueBytes, Load.Timeout);
+                var result = await load.RunAsync(run.Workload, run.Workers, Warmup, Turn, CancellationToken.None);
+                rates[index] += result.PerSecond / Turns;
+                results[index].Failed += result.Failed;
             }
         }
 

@@ -8,7 +8,6 @@ namespace Paxos.Bench.Rounds;
 /// <param name="SlowMilliseconds">What 99 of 100 took at most.</param>
 /// <param name="TailMilliseconds">What 999 of 1,000 took at most.</param>
 /// <param name="ProcessorMicroseconds">Processor time of all the system's processes for one request, the client's not included.</param>
-/// <param name="AllocatedKibibytes">What they allocated on their collected heaps for one request.</param>
 /// <param name="Failed">Requests that failed.</param>
 internal readonly record struct Sample(
     double PerSecond,
@@ -16,7 +15,6 @@ internal readonly record struct Sample(
     double SlowMilliseconds,
     double TailMilliseconds,
     double ProcessorMicroseconds,
-    double AllocatedKibibytes,
     long Failed)
 {
     /// <summary>The median of each figure; failures are added up.</summary>
@@ -26,14 +24,12 @@ internal readonly record struct Sample(
         Median(samples, sample => sample.SlowMilliseconds),
         Median(samples, sample => sample.TailMilliseconds),
         Median(samples, sample => sample.ProcessorMicroseconds),
-        Median(samples, sample => sample.AllocatedKibibytes),
         samples.Sum(sample => sample.Failed));
 
     /// <inheritdoc/>
     public override string ToString() => string.Create(
         CultureInfo.InvariantCulture,
-        $"{PerSecond:#,0}/s, {MedianMilliseconds:0.0} ms, {ProcessorMicroseconds:0} µs, {AllocatedKibibytes:0.0} KiB"
-            + $"{(Failed > 0 ? $", {Failed} failed" : "")}");
+        $"{PerSecond:#,0}/s, {MedianMilliseconds:0.0} ms, {ProcessorMicroseconds:0} µs{(Failed > 0 ? $", {Failed} failed" : "")}");
 
     private static double Median(IReadOnlyList<Sample> samples, Func<Sample, double> figure)
     {

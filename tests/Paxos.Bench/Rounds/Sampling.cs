@@ -15,31 +15,25 @@ internal static class Sampling
 
     /// <summary>Measures for some seconds, after one that does not count.</summary>
     public static async Task<Sample> RunAsync(
-        ISystem system, EtcdMeasurement load, Run run, int seconds, CancellationToken cancellationToken)
+        ISystem system, BenchLoad load, Run run, int seconds, CancellationToken cancellationToken)
     {
         var start = Stopwatch.GetTimestamp();
-        var before = await SpentAsync(system);
-        var (counters, elapsed) = await load.RunAsync(run.Workload, run.Workers, Warmup, TimeSpan.FromSeconds(seconds), cancellationToken);
+        var before = ProcessorTimeOf(system);
+        var result = await load.RunAsync(run.Workload, run.Workers, Warmup, TimeSpan.FromSeconds(seconds), cancellationToken);
 
         // The warm-up costs processor time too, but its requests are not counted. So the cost of a second is divided by the requests of a
         // second.
-        var after = await SpentAsync(system);
+        var after = ProcessorTimeOf(system);
         var duration = Stopwatch.GetElapsedTime(start);
-        var perSecond = counters.Latencies.Count / elapsed.TotalSeconds;
+        var perSecond = result.PerSecond;
         return new Sample(
             perSecond,
-            counters.Latencies.Quantile(0.5).TotalMilliseconds,
-            counters.Latencies.Quantile(0.99).TotalMilliseconds,
-            counters.Latencies.Quantile(0.999).TotalMilliseconds,
-            ForOne((after.Processor - before.Processor).TotalMicroseconds),
-            ForOne((after.AllocatedBytes - before.AllocatedBytes) / 1024),
-            counters.Failed);
-
-        double ForOne(double spent) => perSecond > 0 ? spent / duration.TotalSeconds / perSecond : 0;
+            result.Latencies.Quantile(0.5).TotalMilliseconds,
+            result.Latencies.Quantile(0.99).TotalMilliseconds,
+            result.Latencies.Quantile(0.999).TotalMilliseconds,
+            perSecond > 0 ? (after - before).TotalMicroseconds / duration.TotalSeconds / perSecond : 0,
+            result.Failed);
     }
-
-    public static async Task<(TimeSpan Processor, double AllocatedBytes)> SpentAsync(ISystem system) =>
-        (ProcessorTimeOf(system), await system.AllocatedBytesAsync());
 
     public static TimeSpan ProcessorTimeOf(ISystem system) =>
         system.ProcessIds.Aggregate(TimeSpan.Zero, (sum, id) => sum + ProcessUsage.ProcessorTime(id));

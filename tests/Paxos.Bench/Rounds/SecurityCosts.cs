@@ -18,7 +18,7 @@ internal sealed record SecurityResults(IReadOnlyList<SecurityCase> Cases, IReadO
 /// <summary>What TLS, users and a burst of logins cost the writers. The differences are small, so the rounds are many and short.</summary>
 internal sealed class SecurityCosts(int rounds, int seconds, TextWriter progress)
 {
-    public static readonly Run Puts = new(EtcdWorkload.Put, 256);
+    public static readonly Run Puts = new(BenchWorkload.Put, 256);
 
     private const int LoginsAtOnce = 1_000;
     private const string User = "bench";

@@ -15,6 +15,9 @@ internal sealed class GrayFailures(BenchArguments arguments, TextWriter progress
     private const double Loss = 0.35;
     private const int LeaseSeconds = 5;
 
+    // A process has 1,000 ports for its clusters.
+    private const int TrialsAtOnceMax = 16;
+
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(15);
     private static readonly TimeSpan Settling = TimeSpan.FromSeconds(2);
     private static readonly TimeSpan CallTimeout = TimeSpan.FromMilliseconds(500);
@@ -43,11 +46,11 @@ internal sealed class GrayFailures(BenchArguments arguments, TextWriter progress
 
         var cuts =
             from system in systems
-            from link in system == "apart" ? LinksApart : [("leader", "follower")]
+            from link in SystemStart.IsApart(system, arguments) ? LinksApart : [("leader", "follower")]
             from direction in Enum.GetValues<Direction>()
             select new Trial(system, (cluster, leader) => CutAsync(system, cluster, leader, link, direction));
         var sicknesses = Enumerable.Range(0, arguments.Rounds).SelectMany(_ => systems.SelectMany(ListSicknesses));
-        var options = new ParallelOptions { MaxDegreeOfParallelism = arguments.Slowness.Parallel };
+        var options = new ParallelOptions { MaxDegreeOfParallelism = Math.Min(Environment.ProcessorCount, TrialsAtOnceMax) };
         await Parallel.ForEachAsync(cuts.Concat(sicknesses), options, (trial, _) => RunAsync(trial));
         return Comparison.Of("the worst trial", systems.ToDictionary(system => system, Summarize));
     }

@@ -1,6 +1,5 @@
 using Grpc.Core;
 using Paxos.Bench.Goals;
-using Paxos.Bench.Growing;
 using Paxos.Bench.Output;
 using Paxos.Bench.Systems;
 using Paxos.Node.Protos.Etcd;
@@ -142,7 +141,7 @@ internal sealed class Stalls(BenchArguments arguments, TextWriter progress)
             return await EtcdCluster.StartAsync(members: 1, () => arguments.Etcd ?? EtcdPrograms.Server, quota);
         }
 
-        var program = name == SystemStart.Other ? arguments.Other! : await PaxosCluster.FindNodeAsync();
+        var program = await SystemStart.FindProgramAsync(name, arguments);
         return await PaxosCluster.StartAsync(name, [PaxosCluster.PlaceCombined()[0]], _ => program, [$"quotaMebibytes: {QuotaMebibytes}"]);
     }
 }

@@ -81,9 +81,6 @@ internal sealed class EtcdCluster : IMemberSystem
     }
 
     /// <inheritdoc/>
-    public Task<double> AllocatedBytesAsync() => Metrics.SumAsync("go_memstats_alloc_bytes_total", [.. all.Select(it => it.ClientPort)]);
-
-    /// <inheritdoc/>
     public async Task WithoutLeaderAsync(Func<IReadOnlyList<Endpoint>, Task> meanwhile)
     {
         var leader = await FindLeaderAsync();

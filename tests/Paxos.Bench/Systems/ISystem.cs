@@ -14,9 +14,6 @@ internal interface ISystem : IAsyncDisposable
     /// <summary>Its processes.</summary>
     public IReadOnlyList<int> ProcessIds { get; }
 
-    /// <summary>Bytes that all of them have allocated on their collected heaps since they started; NaN if they do not tell.</summary>
-    public Task<double> AllocatedBytesAsync();
-
     /// <summary>Kills the process that leads, and starts it again when <paramref name="meanwhile"/> is done.</summary>
     /// <param name="meanwhile">What is measured while it is gone, given where clients can still connect.</param>
     public Task WithoutLeaderAsync(Func<IReadOnlyList<Endpoint>, Task> meanwhile);

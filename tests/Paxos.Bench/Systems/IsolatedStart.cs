@@ -6,10 +6,7 @@ namespace Paxos.Bench.Systems;
 /// <summary>Starts a system by its name, with each process in a network namespace.</summary>
 internal static class IsolatedStart
 {
-    public static async Task RunAsync(IsolatedCluster cluster, string system, BenchArguments arguments) => await (system switch
-    {
-        "etcd" => cluster.StartEtcdAsync(arguments.Etcd ?? EtcdPrograms.Server),
-        SystemStart.Other => cluster.StartAsync(arguments.Other!, isCombined: true),
-        _ => cluster.StartAsync(await PaxosCluster.FindNodeAsync(), isCombined: system == "combined"),
-    });
+    public static async Task RunAsync(IsolatedCluster cluster, string system, BenchArguments arguments) => await (system == "etcd"
+        ? cluster.StartEtcdAsync(arguments.Etcd ?? EtcdPrograms.Server)
+        : cluster.StartAsync(await SystemStart.FindProgramAsync(system, arguments), isCombined: !SystemStart.IsApart(system, arguments)));
 }

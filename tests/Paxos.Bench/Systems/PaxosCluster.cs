@@ -76,9 +76,9 @@ internal sealed class PaxosCluster : IMemberSystem
     }
 
     /// <summary>Either layout, with delayed links and syncs.</summary>
-    public static Task<PaxosCluster> StartInAsync(Place place, string name, string program)
+    public static Task<PaxosCluster> StartInAsync(Place place, string name, string program, bool isApart)
     {
-        var setup = new SlowSetup(IsCombined: name is not ("apart" or "zoned"), HasTls: false, place.RoundTrip, Place.SyncDelay);
+        var setup = new SlowSetup(IsCombined: !isApart, HasTls: false, place.RoundTrip, Place.SyncDelay);
         var slow = new SlowCluster(program, setup with { HasZones = name == "zoned" });
         return StartAsync(name, slow.Cluster, slow);
     }
@@ -86,10 +86,6 @@ internal sealed class PaxosCluster : IMemberSystem
     /// <summary>Processes with one role each.</summary>
     public static async Task<PaxosCluster> StartApartAsync(ClusterShape shape, params IReadOnlyList<string> settings) =>
         await StartAsync("apart", new ProcessCluster(await FindNodeAsync(), shape, settings));
-
-    /// <inheritdoc/>
-    public Task<double> AllocatedBytesAsync() =>
-        Metrics.SumAsync(Metrics.AllocatedBytes, Cluster.Nodes.Select(node => node.WebPort), tls: Settings.Tls);
 
     /// <inheritdoc/>
     public async Task WithoutLeaderAsync(Func<IReadOnlyList<Endpoint>, Task> meanwhile)

@@ -10,22 +10,28 @@ internal static class SystemStart
     public const string Other = "other";
 
     /// <summary>Starts one, and returns when it answers.</summary>
-    /// <param name="name">Its name.</param>
-    /// <param name="otherNode">The program of <see cref="Other"/>.</param>
-    /// <param name="etcd">etcd's server; null for Debian's.</param>
     /// <param name="place">Null for loopback and the disk as it is.</param>
-    public static async Task<ISystem> RunAsync(string name, string? otherNode, string? etcd, Place? place = null) => name switch
+    public static async Task<ISystem> RunAsync(string name, BenchArguments arguments, Place? place = null)
     {
-        "etcd" => await EtcdCluster.StartAsync(etcd, place),
-        Other when place is not null => await PaxosCluster.StartInAsync(place, name, otherNode!),
-        "combined" or "zoned" or "apart" when place is not null =>
-            await PaxosCluster.StartInAsync(place, name, await PaxosCluster.FindNodeAsync()),
-        "combined" => await PaxosCluster.StartCombinedAsync(name, await PaxosCluster.FindNodeAsync()),
-        Other => await PaxosCluster.StartCombinedAsync(name, otherNode!),
-        "apart" => await PaxosCluster.StartApartAsync(new ClusterShape()),
-        AnswerOnly.SystemName => await AnswerOnly.StartAsync(),
-        _ => throw new System.Diagnostics.UnreachableException($"A system named {name}."),
-    };
+        if (name == "etcd")
+        {
+            return await EtcdCluster.StartAsync(arguments.Etcd, place);
+        }
+
+        var program = await FindProgramAsync(name, arguments);
+        var isApart = IsApart(name, arguments);
+        return await (place is null
+            ? PaxosCluster.StartAsync(name, isApart ? new ClusterShape().Place() : PaxosCluster.PlaceCombined(), _ => program)
+            : PaxosCluster.StartInAsync(place, name, program, isApart));
+    }
+
+    /// <summary>The build of <c>paxos-node</c> that a system runs.</summary>
+    public static async Task<string> FindProgramAsync(string name, BenchArguments arguments) =>
+        name == Other ? arguments.Other! : await PaxosCluster.FindNodeAsync();
+
+    /// <summary>Whether each of its nodes has one role. The other build has the layout of the first of our systems.</summary>
+    public static bool IsApart(string name, BenchArguments arguments) =>
+        (name == Other ? arguments.Systems?.FirstOrDefault(system => system != "etcd") : name) is "apart" or "zoned";
 
     /// <summary>Starts several, and ends them when <paramref name="measure"/> is done.</summary>
     public static async Task WithAllAsync(
@@ -36,7 +42,7 @@ internal static class SystemStart
         {
             foreach (var name in names)
             {
-                systems.Add(await RunAsync(name, arguments.Other, arguments.Etcd, place));
+                systems.Add(await RunAsync(name, arguments, place));
             }
 
             await measure(systems);

@@ -55,16 +55,23 @@ public sealed class SlowClusterTests(ITestOutputHelper output)
     }
 
     // Only an upper bound on time shows this fault, and only long runs enforce those.
-    [LongFact]
-    public async Task A_lease_expires_on_time_after_the_leader_died_while_the_learners_paused()
+    // The fault comes in the middle of the lease's life, just before its end, or before its last renewal.
+    [LongTheory]
+    [InlineData(nameof(LeaseFault.LeaderKilledWhileLearnersPause), false, 2_000)]
+    [InlineData(nameof(LeaseFault.LeaderKilled), true, 4_500)]
+    [InlineData(nameof(LeaseFault.LeaderPaused), false, null)]
+    [InlineData(nameof(LeaseFault.QuorumPaused), true, null)]
+    [InlineData(nameof(LeaseFault.AllKilled), true, 2_000)]
+    public async Task A_lease_expires_on_time_after_a_fault(string faultName, bool isCombined, int? faultMilliseconds)
     {
-        await using var slow = new SlowCluster(NodeUnderTest.Path, new SlowSetup(IsCombined: false));
+        TimeSpan? faultAfter = faultMilliseconds is { } milliseconds ? TimeSpan.FromMilliseconds(milliseconds) : null;
+        await using var slow = new SlowCluster(NodeUnderTest.Path, new SlowSetup(isCombined));
         var trial = new LeaseTrial(slow);
 
         // The first lease also makes the cluster old enough to show a clock that starts again.
-        foreach (var fault in new[] { LeaseFault.None, LeaseFault.LeaderKilledWhileLearnersPause })
+        foreach (var fault in new[] { LeaseFault.None, Enum.Parse<LeaseFault>(faultName) })
         {
-            var life = await trial.MeasureAsync(fault, faultAfter: TimeSpan.FromSeconds(2));
+            var life = await trial.MeasureAsync(fault, faultAfter);
 
             output.WriteLine($"{fault}: {life}");
             Assert.True(life.Lateness >= TimeSpan.Zero, $"The lease ended after only {life.Life}.");

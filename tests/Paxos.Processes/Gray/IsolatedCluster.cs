@@ -46,7 +46,11 @@ internal sealed class IsolatedCluster : IAsyncDisposable
     {
         var layout = isCombined ? ClusterShape.PlaceCombined(3) : new ClusterShape().Place();
         string[] archive = hasArchive ? [$"archive: {MakeFolder("archive")}"] : [];
-        var cluster = await PlaceAsync(program, layout, hasTls, [.. archive, hasTls ? "clientCertAuth: true" : "insecure: true"]);
+
+        // The benchmark also runs the last release, whose clusters are open without being asked.
+        var knowsInsecure = (await Command.RunAsync(folder, program, "--help")).Contains("--insecure ", StringComparison.Ordinal);
+        string[] access = hasTls ? ["clientCertAuth: true"] : knowsInsecure ? ["insecure: true"] : [];
+        var cluster = await PlaceAsync(program, layout, hasTls, [.. archive, .. access]);
         cluster.StartMissing();
         await cluster.UntilReadyAsync();
         members.AddRange(cluster.Nodes.Select((node, index) => new IsolatedMember(

@@ -1,12 +1,11 @@
 using Grpc.Core;
-using Paxos.Cli.Bench;
 using Paxos.Cli.CommandLine;
 using Paxos.Cli.Connections;
 using Paxos.Node.Protos.Etcd;
 
-namespace Paxos.Bench.Growing;
+namespace Paxos.Bench.Stalling;
 
-/// <summary>Watches that follow the keys of a benchmark, each a key of its own, spread over a few streams.</summary>
+/// <summary>Watches that are spread over a few streams.</summary>
 internal sealed class Watchers : IAsyncDisposable
 {
     private const int StreamsMax = 10;
@@ -17,7 +16,6 @@ internal sealed class Watchers : IAsyncDisposable
     private readonly List<Task> readers = [];
     private int awaited;
     private long received;
-    private long lost;
 
     private Watchers(int count) => awaited = count;
 
@@ -27,21 +25,18 @@ internal sealed class Watchers : IAsyncDisposable
     /// <summary>Starts them, and returns when all watch.</summary>
     /// <param name="endpoints">Where to, in turn.</param>
     /// <param name="count">How many; 0 and above.</param>
-    /// <param name="requestOf">The watch with a number; null for the keys of a benchmark.</param>
+    /// <param name="requestOf">The watch with a number.</param>
     /// <exception cref="TimeoutException">Some do not watch in time.</exception>
-    public static async Task<Watchers> StartAsync(
-        IReadOnlyList<Endpoint> endpoints, int count, Func<int, WatchCreateRequest>? requestOf = null)
+    public static async Task<Watchers> StartAsync(IReadOnlyList<Endpoint> endpoints, int count, Func<int, WatchCreateRequest> requestOf)
     {
         var watchers = new Watchers(count);
-        var keys = new BenchKeys(count, BenchKeys.Folder);
-        requestOf ??= number => new WatchCreateRequest { Key = keys[number] };
         for (var number = 0; number < Math.Min(StreamsMax, count); number++)
         {
             var channel = new EndpointChannel(endpoints[number % endpoints.Count], Load.Timeout);
             watchers.channels.Add(channel);
             var stream = channel.Etcd.Watches.Watch(cancellationToken: watchers.end.Token);
             var watched = Enumerable.Range(0, count).Where(key => key % StreamsMax == number).ToArray();
-            watchers.readers.Add(watchers.ReadAsync(stream, watched.Length));
+            watchers.readers.Add(watchers.ReadAsync(stream));
             foreach (var key in watched)
             {
                 await stream.RequestStream.WriteAsync(new WatchRequest { CreateRequest = requestOf(key) });
@@ -56,9 +51,6 @@ internal sealed class Watchers : IAsyncDisposable
         return watchers;
     }
 
-    /// <summary>How many have ended by themselves since this was asked last.</summary>
-    public long TakeLost() => Interlocked.Exchange(ref lost, 0);
-
     /// <inheritdoc/>
     public async ValueTask DisposeAsync()
     {
@@ -68,7 +60,7 @@ internal sealed class Watchers : IAsyncDisposable
         end.Dispose();
     }
 
-    private async Task ReadAsync(AsyncDuplexStreamingCall<WatchRequest, WatchResponse> stream, int watches)
+    private async Task ReadAsync(AsyncDuplexStreamingCall<WatchRequest, WatchResponse> stream)
     {
         using var call = stream;
         try
@@ -77,12 +69,7 @@ internal sealed class Watchers : IAsyncDisposable
             {
                 var answer = stream.ResponseStream.Current;
                 Interlocked.Add(ref received, answer.Events.Count);
-                if (answer.Canceled)
-                {
-                    watches--;
-                    Interlocked.Increment(ref lost);
-                }
-                else if (answer.Created && Interlocked.Decrement(ref awaited) == 0)
+                if (answer is { Created: true, Canceled: false } && Interlocked.Decrement(ref awaited) == 0)
                 {
                     ready.SetResult();
                 }
@@ -90,12 +77,7 @@ internal sealed class Watchers : IAsyncDisposable
         }
         catch (RpcException)
         {
-            // Whether it was meant to end is looked at below.
-        }
-
-        if (!end.IsCancellationRequested)
-        {
-            Interlocked.Add(ref lost, watches);
+            // The stream is cancelled at the end.
         }
     }
 }

@@ -2,12 +2,13 @@ using Google.Protobuf;
 using Paxos.Cli.CommandLine;
 using Paxos.Cli.Connections;
 using Paxos.Cli.Failures;
+using Paxos.Cli.Streams;
 using Paxos.Node.Protos.Etcd;
 
 namespace Paxos.Cli.Bench;
 
 /// <summary>Runs single workloads against any server with etcd's API.</summary>
-internal sealed class EtcdMeasurement(IReadOnlyList<Endpoint> endpoints, BenchKeys keys, int valueBytes, TimeSpan timeout)
+internal sealed class BenchLoad(IReadOnlyList<Endpoint> endpoints, BenchKeys keys, int valueBytes, TimeSpan timeout)
 {
     // A transaction is limited to 128 operations, and a request to 1.5 MiB. Larger batches would be a significant load themselves.
     private const int PutsPerFill = 100;
@@ -16,8 +17,8 @@ internal sealed class EtcdMeasurement(IReadOnlyList<Endpoint> endpoints, BenchKe
 
     private readonly ByteString value = BenchKeys.RandomValue(valueBytes);
 
-    /// <summary>The number of connections that the workers share; null to derive it from the number of workers.</summary>
-    public int? Connections { get; init; }
+    /// <inheritdoc cref="ClosedLoop.Progress"/>
+    public CommandEnvironment? Progress { get; init; }
 
     /// <summary>Writes every key once, so that reads find something.</summary>
     /// <exception cref="CommandFailure">The keys could not be written.</exception>
@@ -41,18 +42,15 @@ internal sealed class EtcdMeasurement(IReadOnlyList<Endpoint> endpoints, BenchKe
     }
 
     /// <param name="warmup">The time that the workers run before anything is counted.</param>
-    public async Task<(BenchCounters Counters, TimeSpan Elapsed)> RunAsync(
-        EtcdWorkload workload, int workers, TimeSpan warmup, TimeSpan duration, CancellationToken cancellationToken)
+    public async Task<LoadResult> RunAsync(
+        BenchWorkload workload, int workers, TimeSpan warmup, TimeSpan duration, CancellationToken cancellationToken)
     {
-        using var channels = new BenchChannels(endpoints, workers, timeout, Connections);
-        var loops = Enumerable.Range(0, workers)
-            .Select(number => new EtcdBenchWorker(number, workload, keys, value, channels, timeout))
-            .ToArray();
-        var counters = new BenchCounters();
-        var window = new BenchWindow(warmup, duration);
-        await Task.WhenAll(loops.Select(loop => loop.RunAsync(window, counters, cancellationToken)));
-        Array.ForEach(loops, loop => loop.Dispose());
-        return (counters, window.Elapsed);
+        using var channels = new BenchChannels(endpoints, workers, timeout);
+        BenchWorker[] all = [.. Enumerable.Range(0, workers).Select(number => new BenchWorker(number, workload, keys, value, timeout))];
+        var loop = new ClosedLoop(channels, new LoadPlan(workers) { Warmup = warmup, Duration = duration }) { Progress = Progress };
+        var result = await loop.RunAsync((worker, channel) => all[worker].SendAsync(channel), cancellationToken);
+        Array.ForEach(all, worker => worker.Dispose());
+        return result;
     }
 
     private async Task FillAsync(IEnumerable<int[]> requests, CancellationToken cancellationToken)
@@ -73,7 +71,7 @@ internal sealed class EtcdMeasurement(IReadOnlyList<Endpoint> endpoints, BenchKe
     }
 }
 
-internal enum EtcdWorkload
+internal enum BenchWorkload
 {
     Put,
 
@@ -85,4 +83,7 @@ internal enum EtcdWorkload
 
     /// <summary>Writes a value and waits until a watch reports it.</summary>
     Watch,
+
+    /// <summary>As many puts as gets.</summary>
+    Mixed,
 }
