@@ -354,7 +354,7 @@ internal sealed class Counters
     /// <summary>Commands that took effect although their callers had timed out.</summary>
     public long LateCommands { get; set; }
 
-    /// <summary>Restarts from a snapshot in the middle of a revision.</summary>
+    /// <summary>Snapshots from the middle of a revision that were loaded and compared.</summary>
     public long StagedSnapshots { get; set; }
 
     public long ReplicaBadDays { get; set; }

@@ -1,6 +1,6 @@
 using Paxos.Simulator.Archiving;
 using Paxos.Simulator.Flow;
-using Paxos.Simulator.Replicating;
+using Paxos.Simulator.Lifecycle.Drills;
 using Paxos.Simulator.Running;
 using Paxos.Simulator.Watching;
 
@@ -34,7 +34,11 @@ internal sealed record Preset(string Name, Feature? Features, string FirstCounte
         Component("watches", Feature.Watches, nameof(Counters.EventsJudged), it => new WatchRun(it.Seed, it.Options, it.Trace)),
         Component("flow", Feature.None, nameof(Counters.CreditWaits), it => new FlowRun(it.Seed, it.Trace)),
         new("distance", Feature.Faults | Feature.Distance, nameof(Counters.EarlySlots)) { ChangesLeaders = false },
-        Component("replicas", Feature.Standby, nameof(Counters.ReplicatedRevisions), it => new ReplicaRun(it.Seed, it.Options, it.Trace)),
+        new("replicas", Feature.Standby, nameof(Counters.ReplicatedRevisions))
+        {
+            Script = it => new ReplicaRun(it),
+            ChangesLeaders = false,
+        },
         Mixed,
         new("gray", Feature.None, nameof(Counters.CutLinks)) { Script = GrayRun.Of, ChangesLeaders = false },
         new("thin", Feature.None, nameof(Counters.ThinBytes)) { Script = it => new ThinRun(it), ChangesLeaders = false },

@@ -8,7 +8,6 @@ using Paxos.Protocol.Store;
 using Paxos.Protocol.Store.Engine;
 using Paxos.Simulator.Faults;
 using Paxos.Simulator.Lifecycle.Owning;
-using Paxos.Simulator.Replicating;
 
 namespace Paxos.Simulator.Lifecycle;
 
@@ -27,8 +26,10 @@ internal sealed class ClientNode
     private readonly ClusterSite site;
     private readonly SimulatedProcess process;
     private readonly int incarnation;
-    private readonly SourceLink link;
-    private readonly FeederLoop loop;
+    private readonly long dateOffset;
+    private FeederOptions options;
+    private SourceLink link;
+    private FeederLoop loop;
     private bool hasOpened;
 
     public ClientNode(Region region, ClusterSite site, SimulatedProcess process)
@@ -37,15 +38,9 @@ internal sealed class ClientNode
         this.site = site;
         this.process = process;
         incarnation = process.Incarnation;
-        link = new SourceLink(region, site);
-        var options = new FeederOptions(process.Name, site.Manifest.Source ?? "")
-        {
-            PageKeys = region.Pick([4, 2_000]),
-            HistoryRevisions = region.Pick([2, 10_000]),
-            CommandBytes = 8_000,
-            TokenKey = region.DrawTokenKey(),
-        };
-        loop = new FeederLoop(region.Agenda, options, Region.StartDate, () => site.Id, Run);
+        dateOffset = Region.StartDate + region.Random.Next(-region.SkewMax, region.SkewMax);
+        options = region.Feeders with { Name = process.Name, TokenKey = region.DrawTokenKey() };
+        (link, loop) = CreateFeeder();
         region.Agenda.After(0, Poll);
     }
 
@@ -54,6 +49,9 @@ internal sealed class ClientNode
     public Feeder Feeder => loop.Feeder;
 
     public SimulatedProcess Process => process;
+
+    /// <summary>Whether it reaches no other site.</summary>
+    public bool IsCutOff { get; set; }
 
     public NodeMode Mode => NodeMode.Of(
         Feeder, process.NodeOf(Role.Learner) as Learner, process.Membership!, IsOpen, isRootPending: false, site.Manifest.HasSourceLogin);
@@ -66,6 +64,21 @@ internal sealed class ClientNode
 
     private IReadOnlyList<VersionBlocker> Blockers =>
         VersionBlocker.FindAll(process.Membership!.Members, site.World.Checkers.Configurations[^1]);
+
+    /// <summary>The feeder starts anew after a while, with the loss of all that it knew. The roles of its process run on.</summary>
+    public void Restart(long afterMilliseconds, Func<FeederOptions, FeederOptions>? reconfigure = null)
+    {
+        var old = loop;
+        old.Stop();
+        options = reconfigure?.Invoke(options) ?? options;
+        (link, loop) = CreateFeeder();
+        loop.FrozenUntil = old.FrozenUntil;
+        Feeder.Members = process.Membership!.Members;
+        Feeder.MayRaiseVersion = MayRaiseVersion;
+        loop.Start(afterMilliseconds);
+    }
+
+    public void Freeze(long milliseconds) => loop.FrozenUntil = region.Agenda.Now + milliseconds;
 
     /// <summary>A call at the client port, which passes the gate of modes.</summary>
     public void Serve(Caller? caller, Operation operation, RequestKind kind, Action<OperationResult?> respond)
@@ -149,40 +162,27 @@ internal sealed class ClientNode
             : region.Await<OperationResult?>(done => Serve(Region.Root, operation, kind, done));
     }
 
-    private ReplicaPlan Plan(OwnerCommand command, ReplicaResult known)
+    /// <summary>Asks the source, as a command of <c>paxosctl replica</c> does. Time passes.</summary>
+    public ProbeSource Probe(ReplicaResult known, ulong clusterId)
     {
-        var sourceId = known.State.IsReplica ? known.State.SourceId : 0;
-        return command switch
-        {
-            OwnerCommand.Fence or OwnerCommand.Switchover => ReplicaPlans.Fence(
-                known,
-                Feeder.Health,
-                Probe(sourceId),
-                new RequestFence(site.Name) { Options = new() { Promotes = command == OwnerCommand.Switchover } }),
-            OwnerCommand.UndoFence => ReplicaPlans.Unfence(known.State),
-            OwnerCommand.Reinitialize => ReplicaPlans.Reinitialize(known, Probe(clusterId: 0)),
-            OwnerCommand.Promote => Promote(new(IsForced: false)),
-            OwnerCommand.Force => Promote(new(IsForced: true)),
-            OwnerCommand.Detach => Promote(new(IsForced: true, PromotionKind.Detachment)),
-            _ => Promote(new(IsForced: true, PromotionKind.Failover)),
-        };
-
-        ReplicaPlan Promote(PromotionRequest request)
-        {
-            var probe = Probe(sourceId);
-            string[] running = ReplicaPlans.NeedsStoppedSource(known.State) && probe.Failure is null ? [Sites.Etcd] : [];
-            return PromotionPlans.Promote(known, request, Feeder.ToEvidence(probe, running));
-        }
-
-        ProbeSource Probe(ulong clusterId)
-        {
-            var probe = new ProbeSource { Target = new(known.State.Source, clusterId, site.Id) };
-            probe.Failure = region.Await<ReplicaProblem?>(done => link.Send(probe, done));
-            return probe;
-        }
+        var probe = new ProbeSource { Target = new(known.State.Source, clusterId, site.Id) };
+        probe.Failure = region.Await<ReplicaProblem?>(done => link.Send(probe, done));
+        return probe;
     }
 
-    private void Send(Caller? caller, Operation operation, RequestKind kind, Action<OperationResult?> respond)
+    /// <summary>A request that passes no gate. The feeder sees a state that it returns.</summary>
+    public void Send(Caller? caller, Operation operation, RequestKind kind, Action<OperationResult?> respond) =>
+        Submit(caller, operation, kind, result =>
+        {
+            if (result is ReplicaResult known)
+            {
+                loop.Observe(known);
+            }
+
+            respond(result);
+        });
+
+    private void Submit(Caller? caller, Operation operation, RequestKind kind, Action<OperationResult?> respond)
     {
         if (!IsOpen)
         {
@@ -191,18 +191,43 @@ internal sealed class ClientNode
         }
 
         var deadline = kind == RequestKind.Watch ? WatchMilliseconds : DeadlineMilliseconds;
-        site.Book.Send(process, caller, operation, kind, deadline, entry =>
-        {
-            if (entry.Result is ReplicaResult known)
-            {
-                loop.Observe(known);
-            }
-
-            respond(entry.Result);
-        });
+        site.Book.Send(process, caller, operation, kind, deadline, entry => respond(entry.Result));
     }
 
-    private void Run(FeederCall call, Action<ReplicaProblem?> respond)
+    private (SourceLink Link, FeederLoop Loop) CreateFeeder()
+    {
+        var own = new SourceLink(region, site, this);
+        var settings = options with { Source = site.Manifest.Source ?? "" };
+        return (own, new FeederLoop(region.Agenda, settings, dateOffset, () => site.Id, (call, respond) => Run(own, call, respond)));
+    }
+
+    private ReplicaPlan Plan(OwnerCommand command, ReplicaResult known)
+    {
+        var sourceId = known.State.IsReplica ? known.State.SourceId : 0;
+        return command switch
+        {
+            OwnerCommand.Fence or OwnerCommand.Switchover => ReplicaPlans.Fence(
+                known,
+                Feeder.Health,
+                Probe(known, sourceId),
+                new RequestFence(site.Name) { Options = new() { Promotes = command == OwnerCommand.Switchover } }),
+            OwnerCommand.UndoFence => ReplicaPlans.Unfence(known.State),
+            OwnerCommand.Reinitialize => ReplicaPlans.Reinitialize(known, Probe(known, clusterId: 0)),
+            OwnerCommand.Promote => Promote(new(IsForced: false)),
+            OwnerCommand.Force => Promote(new(IsForced: true)),
+            OwnerCommand.Detach => Promote(new(IsForced: true, PromotionKind.Detachment)),
+            _ => Promote(new(IsForced: true, PromotionKind.Failover)),
+        };
+
+        ReplicaPlan Promote(PromotionRequest request)
+        {
+            var probe = Probe(known, sourceId);
+            string[] running = ReplicaPlans.NeedsStoppedSource(known.State) && probe.Failure is null ? [Sites.Etcd] : [];
+            return PromotionPlans.Promote(known, request, Feeder.ToEvidence(probe, running));
+        }
+    }
+
+    private void Run(SourceLink source, FeederCall call, Action<ReplicaProblem?> respond)
     {
         if (!IsOpen)
         {
@@ -210,20 +235,35 @@ internal sealed class ClientNode
         }
         else if (call is StoreCall own)
         {
-            Send(Caller.Node, own.Operation, own.Operation is ReplicaQuery ? RequestKind.LinearizableRead : RequestKind.Write, result =>
-            {
-                own.Outcome = result;
-                respond(result is null ? new(ReplicaCondition.NoFeeder, "the store does not respond") : null);
-            });
+            CallStore(own, respond);
         }
         else if (call is CallPartners partners)
         {
-            link.Send(partners, () => respond(null));
+            source.Send(partners, () => respond(null));
         }
         else
         {
-            link.Send((SourceCall)call, respond);
+            source.Send((SourceCall)call, respond);
         }
+    }
+
+    private void CallStore(StoreCall call, Action<ReplicaProblem?> respond)
+    {
+        var isWrite = call.Operation is not ReplicaQuery;
+        OperationResult? outcome = null;
+        site.LoggedEntries += (call.Operation as ApplyChanges)?.Changes.Count ?? (call.Operation as CopyKeys)?.Keys.Count ?? 0;
+        region.Call(region.StoreLatencyMax, isWrite, Apply, problem =>
+        {
+            call.Outcome = problem is null ? outcome : null;
+            respond(problem is null ? null : new(ReplicaCondition.NoFeeder, "the store does not respond"));
+        });
+
+        void Apply(Action<ReplicaProblem?> done) =>
+            Submit(Caller.Node, call.Operation, isWrite ? RequestKind.Write : RequestKind.LinearizableRead, result =>
+            {
+                outcome = result;
+                done(result is null ? Region.NoResponse : null);
+            });
     }
 
     private void Poll()

@@ -1,3 +1,4 @@
+using System.Diagnostics.CodeAnalysis;
 using Paxos.Backup.Origins;
 using Paxos.Backup.Reading;
 using Paxos.Backup.Storage;
@@ -5,6 +6,7 @@ using Paxos.Backup.Writing;
 using Paxos.Protocol;
 using Paxos.Protocol.Health;
 using Paxos.Protocol.Lifecycle;
+using Paxos.Protocol.Log;
 using Paxos.Protocol.Messages;
 using Paxos.Protocol.Store;
 using Paxos.Protocol.Store.Engine;
@@ -17,47 +19,55 @@ using Paxos.Testing.Disks;
 namespace Paxos.Simulator.Lifecycle;
 
 /// <summary>A cluster of real roles with its feeders and archivers, from its empty folders until it loses them.</summary>
-internal sealed class ClusterSite : ISite
+internal sealed class ClusterSite : Site
 {
     private readonly Region region;
     private readonly List<ClientNode> clients = [];
     private readonly List<ArchivingNode> archiving = [];
     private readonly Dictionary<BlockDisk, LearnerDisk> folders = [];
-    private readonly LastingClaimChecker claims;
+    private readonly Topology? topology;
+    private LastingClaimChecker claims;
+    private bool isUp;
     private BackupException? restoreFailure;
 
-    public ClusterSite(Region region, string name)
+    /// <param name="topology">Null for one that is drawn.</param>
+    public ClusterSite(Region region, string name, Topology? topology = null)
+        : base(name)
     {
         this.region = region;
-        Name = name;
-        World = SitePlan.Build(region, name);
-        Book = new RequestBook(World) { ReadsViews = region.Scenario.Has(Feature.Views), SliceTimes = 50 };
-        World.ProcessStarted += OnStart;
-        claims = new(World, new Claims(World, World.Faults.LastingSyncMilliseconds) { AddHostFacts = AddHostFacts });
+        this.topology = topology;
+        Build();
     }
 
-    public string Name { get; }
+    public World World { get; private set; }
 
-    public World World { get; }
-
-    public RequestBook Book { get; }
+    public RequestBook Book { get; private set; }
 
     public Manifest Manifest { get; set; } = new();
 
-    public bool IsUp { get; private set; }
+    public override bool IsUp => isUp;
 
-    public ulong Id => World.Checkers.Formed?.ClusterId ?? 0;
+    public override ulong Id { get => field != 0 ? field : World.Checkers.Formed?.ClusterId ?? 0; set; }
 
-    public KeyValueStore NewestStore => World.Learners().MaxBy(learner => learner.AppliedTo.Number)!.Store;
+    public override KeyValueStore Store => World.Learners().MaxBy(learner => learner.AppliedTo.Number)!.Store;
+
+    /// <summary>A blank cluster with a source does not count, because its client nodes hold writes back.</summary>
+    public override bool AcceptsWrites => !State.IsReplica && (!Store.IsBlank || Manifest.Source is null);
+
+    public override List<ClientNode> Nodes => clients.FindAll(node => node.IsOpen);
+
+    /// <summary>How many of a source's keys and changes the feeders have sent to the log, with those that the store already had.</summary>
+    public long LoggedEntries { get; set; }
 
     public List<Archiver> Archivers => [.. archiving.Where(node => node.IsUp).Select(node => node.Archiver)];
 
-    public ClientNode? PickClient() => clients.FindAll(node => node.IsOpen) is [_, ..] open ? region.Pick(open) : null;
+    public ClientNode? PickClient() => Nodes is [_, ..] open ? region.Pick(open) : null;
 
-    public void Start(Manifest manifest)
+    public override void Start(Manifest manifest)
     {
         Manifest = manifest;
-        IsUp = true;
+        isUp = true;
+        Incarnation++;
         restoreFailure = null;
         World.Origins.Clear();
         var source = manifest.Restore is { } restore ? Restores.SourceOf(restore) : null;
@@ -73,9 +83,9 @@ internal sealed class ClusterSite : ISite
         World.StartAll();
     }
 
-    public void Stop(bool isGraceful)
+    public override void Stop(bool isGraceful)
     {
-        IsUp = false;
+        isUp = false;
         archiving.FindAll(node => isGraceful && node.IsUp).ForEach(node => node.Work(isLast: true));
         clients.Clear();
         archiving.Clear();
@@ -85,7 +95,36 @@ internal sealed class ClusterSite : ISite
         }
     }
 
-    public void Send(Caller? caller, Operation operation, RequestKind kind, Action<OperationResult?> respond)
+    /// <summary>Lets time pass until every client node serves.</summary>
+    public void AwaitOpen() => region.RunUntil(
+        $"the start of {Name}", 30, () => Nodes.Count == World.Topology.NamesOf(Role.Client).Count, stepMilliseconds: 10);
+
+    // The checkers of consensus allow no rollback of a majority, so other processes begin from the state.
+    public override void RollBack(KeyValueStore backup)
+    {
+        var (id, wasStopped, state, version) = (Id, IsStopped, backup.Replica, backup.Version);
+        Stop(isGraceful: true);
+        Build();
+        (Id, IsStopped, isUp) = (id, true, true);
+        Incarnation++;
+        OriginStep.Prepare(backup, nextRevision: 0, keepsTimeLeft: true);
+        backup.Restore(backup.Current().Metadata with { Replica = state });
+        var command = new BeginFrom(new Origin(id, Slot.None, backup.Revision, Hash: 0, NextRevision: 0), region.DrawTokenKey());
+        World.Origins.Add(World.Topology.NamesOf(Role.Learner).Single(), _ => new OriginLoaded(command, backup));
+        World.Applied += _ => backup.RaiseVersion(version);
+        World.StartAll();
+        AwaitOpen();
+        region.RunUntil($"the state of {Name}", 30, () => Nodes.TrueForAll(node => node.Mode is { Closure: null, IsAskingPartner: false }));
+        IsStopped = wasStopped;
+    }
+
+    public override OperationResult Run(Operation operation) => region.RunAlone(this, operation, done => Nodes[0].Send(
+        operation is ReplicaOperation or AlarmOperation ? Caller.Node : Region.Root,
+        operation,
+        OperationRules.IsReadOnly(operation) ? RequestKind.LinearizableRead : RequestKind.Write,
+        done));
+
+    public override void Send(Caller? caller, Operation operation, RequestKind kind, Action<OperationResult?> respond)
     {
         if (PickClient() is { } node)
         {
@@ -105,7 +144,7 @@ internal sealed class ClusterSite : ISite
         }
     }
 
-    public SiteStatus? ReadStatus()
+    public override SiteStatus? ReadStatus()
     {
         if (IsUp && World.Learners().All(learner => learner.IsRestorePending))
         {
@@ -140,6 +179,20 @@ internal sealed class ClusterSite : ISite
             LacksKey = archive?.Verdict?.Advice == ArchiveAdvice.AddKey,
             HasRivals = archive?.Verdict?.Advice == ArchiveAdvice.AbandonOther,
         };
+    }
+
+    public override string ToString() => $"{Name} at {Store.Revision}, {State.Stage}, '{State.FenceFailure}': "
+        + string.Join("; ", Nodes.Select(node => node.Feeder.Health.Sentence).Distinct());
+
+    [MemberNotNull(nameof(World), nameof(Book), nameof(claims))]
+    private void Build()
+    {
+        World = SitePlan.Build(region, Name, topology);
+        region.Worlds.Add(World);
+        Book = new RequestBook(World) { ReadsViews = region.Scenario.Has(Feature.Views), SliceTimes = 50 };
+        World.ProcessStarted += OnStart;
+        World.Applied += _ => region.OnChanged(this);
+        claims = new(World, new Claims(World, World.Faults.LastingSyncMilliseconds) { AddHostFacts = AddHostFacts });
     }
 
     private void OnStart(SimulatedProcess process)

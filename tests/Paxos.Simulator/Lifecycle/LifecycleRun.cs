@@ -22,7 +22,7 @@ internal sealed class LifecycleRun : ISeededRun
 
     public Feature Exercised => Evidence.Of(Counters) | owner.Exercised | deployment.SideTraffic.Exercised;
 
-    public string Layout => string.Join("; ", deployment.Clusters.Select(cluster => cluster.World.Topology.ToString()).Distinct());
+    public string Layout => string.Join("; ", region.Worlds.Select(world => world.Topology.ToString()).Distinct());
 
     /// <summary>Here these are episodes.</summary>
     public int Operations => owner.Episodes;
@@ -33,13 +33,12 @@ internal sealed class LifecycleRun : ISeededRun
     {
         var sum = new Counters
         {
-            Steps = region.Agenda.Happened,
             Restores = owner.Judged.Restores,
             UsersDenied = owner.Judged.ForbiddenRequests,
             Episodes = owner.Episodes,
             AdviceFollowed = owner.Judged.Advice,
         };
-        deployment.Clusters.ForEach(cluster => sum.Add(cluster.World.Counters));
+        sum.Add(region.Count());
         return sum;
     }
 }

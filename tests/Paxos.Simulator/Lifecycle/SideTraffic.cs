@@ -1,7 +1,7 @@
+using System.Text;
 using Paxos.Protocol.Messages;
 using Paxos.Protocol.Store;
 using Paxos.Simulator.Features;
-using Paxos.Simulator.Replicating;
 
 namespace Paxos.Simulator.Lifecycle;
 
@@ -10,7 +10,7 @@ namespace Paxos.Simulator.Lifecycle;
 /// </summary>
 internal sealed class SideTraffic(Region region)
 {
-    private static readonly byte[] Prefix = ReplicaClients.Bytes("side/");
+    private static readonly byte[] Prefix = Encoding.UTF8.GetBytes("side/");
 
     private long firstLease;
 
@@ -18,9 +18,9 @@ internal sealed class SideTraffic(Region region)
     public Feature Exercised { get; private set; }
 
     /// <param name="revision">The site has just acknowledged a write of this revision.</param>
-    public void Follow(ISite site, long revision)
+    public void Follow(Site site, long revision)
     {
-        var put = new PutOperation(ReplicaClients.Bytes($"side/{region.Random.Next(0, 3)}"), new byte[region.Random.Next(0, 600)]);
+        var put = new PutOperation(Encoding.UTF8.GetBytes($"side/{region.Random.Next(0, 3)}"), new byte[region.Random.Next(0, 600)]);
         var scenario = region.Scenario;
         Operation[] operations = region.Random.Next(0, 15) switch
         {

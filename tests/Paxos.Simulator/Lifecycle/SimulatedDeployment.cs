@@ -29,9 +29,6 @@ internal sealed class SimulatedDeployment(Region region) : IDeployment
 
     public bool EtcdDemandsCertificate => false;
 
-    /// <summary>Also those that have lost their folders.</summary>
-    public List<ClusterSite> Clusters { get; } = [];
-
     public SideTraffic SideTraffic { get; } = new(region);
 
     public void Wait(TimeSpan time) => region.Agenda.Run((long)time.TotalMilliseconds);
@@ -42,8 +39,7 @@ internal sealed class SimulatedDeployment(Region region) : IDeployment
     {
         if (!region.Sites.TryGetValue(site, out var known))
         {
-            known = region.Sites[site] = site == Sites.Etcd ? new EtcdSite(region) : new ClusterSite(region, site);
-            Clusters.AddRange(known is ClusterSite cluster ? [cluster] : []);
+            known = region.Sites[site] = site == Sites.Etcd ? new EtcdSite(region, site) : new ClusterSite(region, site);
         }
 
         known.Start(manifest);
@@ -107,7 +103,7 @@ internal sealed class SimulatedDeployment(Region region) : IDeployment
                 At(site).Archivers.ForEach(archiver => archiver.RequestBase(archiver.Position?.AppliedTo ?? default));
                 return Outcome.Done;
             case OwnerCommand.DisarmAlarms:
-                ((EtcdSite)region.Sites[site]).Model.Alarms.Clear();
+                ((EtcdSite)region.Sites[site]).Alarms.Clear();
                 return Outcome.Done;
             default:
                 return RunAtClient(At(site), command);

@@ -12,10 +12,10 @@ namespace Paxos.Simulator.Lifecycle;
 /// </summary>
 internal static class SitePlan
 {
-    public static World Build(Region region, string name)
+    public static World Build(Region region, string name, Topology? given)
     {
         var (scenario, random) = (region.Scenario, region.Random);
-        var topology = random.Next(1, scenario.Has(Feature.Distance | Feature.AcceptorChanges) ? 14 : 28) switch
+        var topology = given ?? random.Next(1, scenario.Has(Feature.Distance | Feature.AcceptorChanges) ? 14 : 28) switch
         {
             1 => Topology.Apart(proposers: 1, acceptors: 1, learners: 2, clients: 2),
             2 or 3 => Topology.Together(3),

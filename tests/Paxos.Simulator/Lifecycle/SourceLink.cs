@@ -1,28 +1,33 @@
 using Paxos.Protocol.Messages;
 using Paxos.Protocol.Replicating;
 using Paxos.Protocol.Store;
-using Paxos.Simulator.Replicating;
 
 namespace Paxos.Simulator.Lifecycle;
 
 /// <summary>Carries one client node's calls to its source. At a cluster of this store they become requests to a real client role.</summary>
-internal sealed class SourceLink(Region region, ClusterSite own)
+internal sealed class SourceLink(Region region, ClusterSite own, ClientNode caller)
 {
-    private const long WatchPollMilliseconds = 200;
+    private const int ResponseBytesMax = 1_500;
+    private const long SilenceMilliseconds = 2_500;
 
-    private static readonly ReplicaProblem NoResponse = new(ReplicaCondition.SourceUnreachable, "no response in time");
-
-    private ModelSource? etcdConnection;
-    private long nextRevision;
+    private SourceWatch? watch;
     private string? lastUrl;
 
     private Caller? Login => own.Manifest.HasSourceLogin ? Region.Root : null;
 
+    private bool IsCutOff => caller.IsCutOff || region.CutOff.Contains(own.Name);
+
     /// <summary>As a node does, it tries the URL of its settings, and that of the replicated state once the source is known.</summary>
     public void Send(SourceCall call, Action<ReplicaProblem?> respond)
     {
+        if (call is CheckMembers check)
+        {
+            CheckMembers(check, respond);
+            return;
+        }
+
         string?[] given = [own.Manifest.Source, own.Manifest.Source is null || call.Target.ClusterId != 0 ? call.Target.Urls : null];
-        Try(new Queue<string>(given.OfType<string>().Distinct().OrderBy(url => url != lastUrl)), NoResponse);
+        Try(new Queue<string>(given.OfType<string>().Distinct().OrderBy(url => url != lastUrl)), Region.NoResponse);
 
         void Try(Queue<string> urls, ReplicaProblem worst)
         {
@@ -32,18 +37,18 @@ internal sealed class SourceLink(Region region, ClusterSite own)
                 return;
             }
 
-            Travel(() => Serve(url, call, problem => Travel(() =>
+            Carry(url, call, problem =>
             {
-                if (problem is null && !region.Random.Chance(region.LossRate))
+                if (problem is null)
                 {
                     lastUrl = url;
                     respond(null);
                 }
                 else
                 {
-                    Try(urls, problem?.Condition >= worst.Condition ? problem : worst);
+                    Try(urls, problem.Condition >= worst.Condition ? problem : worst);
                 }
-            })));
+            });
         }
     }
 
@@ -52,19 +57,19 @@ internal sealed class SourceLink(Region region, ClusterSite own)
         var left = partners.Calls.Count;
         foreach (var call in partners.Calls)
         {
-            Travel(() => Serve(call.Target.Urls, call, problem => Travel(() =>
+            Carry(call.Target.Urls, call, problem =>
             {
-                call.Failure = region.Random.Chance(region.LossRate) ? NoResponse : problem;
+                call.Failure = problem;
                 if (--left == 0)
                 {
                     respond();
                 }
-            })));
+            });
         }
 
         if (left == 0)
         {
-            Travel(respond);
+            region.Deliver(1, respond);
         }
     }
 
@@ -74,52 +79,16 @@ internal sealed class SourceLink(Region region, ClusterSite own)
         return null;
     }
 
-    private void Travel(Action arrive) => region.Agenda.After(region.Random.Next(1, region.LatencyMax), arrive);
-
-    private void Serve(string url, SourceCall call, Action<ReplicaProblem?> respond)
-    {
-        switch (region.CutOff.Contains(own.Name) ? null : region.Sites.GetValueOrDefault(url))
-        {
-            case EtcdSite etcd when etcd.IsUp || call is CheckMembers:
-                ServeAtEtcd(etcd, call, respond);
-                break;
-            case ClusterSite cluster when call.Target.Check(cluster.Id, url) is { } stranger:
-                cluster.Send(Login, new ReadReplicaState(), RequestKind.LinearizableRead, it => respond(FindProblem(url, it) ?? stranger));
-                break;
-            case ClusterSite { IsUp: true } cluster when call is CheckWayBack check:
-                check.RestoresItself = cluster.PickClient()?.Feeder.RestoresItself == true;
-                var probe = new ProbeSource { Target = new(check.OwnUrls, own.Id, cluster.Id) };
-                new SourceLink(region, cluster).Send(probe, problem => respond(Set(check, problem?.Detail ?? "")));
-                break;
-            case ClusterSite cluster when cluster.PickClient() is { } node:
-                var (operation, kind) = Translate(call);
-                var mayRun = operation is not ReplicaOperation it || it.Version <= cluster.NewestStore.Version || node.MayRaiseVersion;
-                operation = mayRun ? operation : new ReadReplicaState();
-                node.Serve(Login, operation, kind, result => respond(Complete(cluster, node, call, result)));
-                break;
-            default:
-                respond(NoResponse);
-                break;
-        }
-    }
-
-    private void ServeAtEtcd(EtcdSite etcd, SourceCall call, Action<ReplicaProblem?> respond)
-    {
-        etcdConnection ??= etcd.Connect();
-        call.Target = call.Target with { Urls = etcd.Model.Name };
-        var problem = etcd.Model.Store.Access.State.IsEnabled && Login is null
-            ? ReplicaProblem.LoginRequired("etcd: user name is empty")
-            : etcdConnection.Serve(call);
-        region.Agenda.After(call is ReadSourceChanges { Result.Changes: [] } ? WatchPollMilliseconds : 0, () => respond(problem));
-    }
-
     // A range names its revision, so a standby can serve it without asking its own source.
-    private (Operation Operation, RequestKind Kind) Translate(SourceCall call) => call switch
+    private static (Operation Operation, RequestKind Kind) Translate(SourceCall call) => call switch
     {
-        ReadSourceRange it => (SourceReads.ToOperation(it), RequestKind.SerializableRead),
-        ReadSourceKeys it => (SourceReads.ToOperation(it), RequestKind.SerializableRead),
+        ReadSourceRange it => (
+            new RangeOperation(it.Range.From, it.Range.RangeEnd, it.Limit, it.Revision, 0) { HasCountOnly = it.HasCountOnly },
+            RequestKind.SerializableRead),
+        ReadSourceKeys it => (
+            new TransactionOperation([], [.. it.Keys.Select(key => new RangeOperation(key, default, 0, it.Revision, 0))], []),
+            RequestKind.SerializableRead),
         CountSourceKeys it => (StoreContent.AllKeys(it.Revision) with { HasCountOnly = true }, RequestKind.SerializableRead),
-        ReadSourceChanges => (new ChangesOperation(default, KeyRange.Unbounded, nextRevision), RequestKind.Watch),
         ReadSourceLeases => (new ReadLeaseGrants(long.MinValue), RequestKind.LinearizableRead),
         ReadUsersVersion or ReadSourceUsers => (new ExportAccessOperation(Skip: 0), RequestKind.LinearizableRead),
         ReadSourceQuotas => (new QuotasOperation(), RequestKind.LinearizableRead),
@@ -127,35 +96,128 @@ internal sealed class SourceLink(Region region, ClusterSite own)
         _ => (new ReadReplicaState(), RequestKind.LinearizableRead),
     };
 
-    private ReplicaProblem? Complete(ClusterSite source, ClientNode node, SourceCall call, OperationResult? result)
-    {
-        nextRevision = (call as OpenSourceWatch)?.From ?? (result as ChangesResult)?.Next ?? nextRevision;
-        return (call, result) switch
-        {
-            (ProbeSource it, ReplicaResult known) => Set(it, node.Feeder.Present(known, source.Name)),
-            (SourceCall<SourcePage> it, _) when SourceReads.ToPage(result) is { } page => Set(it, page),
-            (CountSourceKeys it, RangeResult all) => Set(it, all.Count),
-            (ReadSourceChanges it, ChangesResult news) =>
-                Set(it, new([.. news.Changes.Select(change => change.Current)], IsComplete: true)),
-            (ReadSourceChanges it, FailedResult { Error: StoreError.Compacted }) =>
-                Set(it, new([], IsComplete: true) { CompactRevision = source.NewestStore.CompactRevision }),
-            (ReadSourceChanges it, null) when source.IsUp => Set(it, new([], IsComplete: true)),
-            (ReadSourceLeases it, ReplicaResult known) => Set(it, known.Leases),
-            (ReadUsersVersion it, AccessResult { State: var state }) =>
-                Set(it, ((ulong)(2 * state.Revision) + (state.IsEnabled ? 1UL : 0), true)),
-            (ReadSourceUsers it, AccessResult) when source.NewestStore.Access is var all =>
-                Set(it, new(all.State with { TokenKey = region.DrawTokenKey() }, [.. all.Roles.Values], [.. all.Users.Values])),
-            (ReadSourceQuotas it, QuotasResult all) => Set(it, [.. all.Quotas.Select(use => use.Quota)]),
-            _ => FindProblem(source.Name, result),
-        };
-    }
-
     private static ReplicaProblem? FindProblem(string url, OperationResult? result) => result switch
     {
-        null => NoResponse,
+        null => Region.NoResponse,
         FailedResult { Error: StoreError.NoCaller or StoreError.InvalidToken or StoreError.PermissionDenied } denial =>
             ReplicaProblem.LoginRequired($"{url}: {denial.Error}"),
         FailedResult failure => new(ReplicaCondition.SourceUnreachable, $"{url}: {failure.Error}"),
         _ => null,
     };
+
+    private void CheckMembers(CheckMembers check, Action<ReplicaProblem?> respond) =>
+        region.Deliver(IsCutOff ? SilenceMilliseconds : region.Random.Next(1, region.LatencyMax), () =>
+        {
+            var etcd = IsCutOff ? null : region.Sites.Values.OfType<EtcdSite>().FirstOrDefault();
+            check.Result = [.. check.Urls.Select(url => etcd?.Check(url) ?? new MemberFinding(url, MemberState.Silent))];
+            region.Deliver(region.Random.Next(0, region.LatencyMax), () => respond(null));
+        });
+
+    private void Carry(string url, SourceCall call, Action<ReplicaProblem?> respond)
+    {
+        var isWrite = call is SetSourceAlarm or CommandSource;
+        var wait = call is ReadSourceKeys ? region.Sites.GetValueOrDefault(url)?.KeyReadMilliseconds ?? 0 : 0;
+        region.Call(
+            region.LatencyMax,
+            isWrite,
+            done => region.Deliver(wait, () => Arrive(IsCutOff ? null : region.Sites.GetValueOrDefault(url), done)),
+            problem => respond(region.Random.Chance(region.LossRate) ? Region.NoResponse : problem));
+
+        // The same request of a feeder that was frozen may arrive much later.
+        if (isWrite && region.TimeoutRate > 0 && region.Random.Chance(0.3))
+        {
+            region.Deliver(region.Random.Next(0, 20_000), () => Serve(region.Sites.GetValueOrDefault(url), call, _ => { }));
+        }
+
+        // Every response names its cluster, which may have been replaced since the request.
+        void Arrive(Site? site, Action<ReplicaProblem?> done) =>
+            Serve(site, call, problem => done(problem ?? call.Target.Check(site!.Id, url)));
+    }
+
+    private void Serve(Site? site, SourceCall call, Action<ReplicaProblem?> respond)
+    {
+        switch (site)
+        {
+            case null or { IsUp: false } or { IsStopped: true }:
+                respond(Region.NoResponse);
+                break;
+            case { Refusal: { } refusal }:
+                respond(refusal);
+                break;
+            case EtcdSite { Store.Access.State.IsEnabled: true } when Login is null:
+                respond(ReplicaProblem.LoginRequired("etcd: user name is empty"));
+                break;
+            case not null when call.Target.Check(site.Id, site.Name) is { } stranger:
+                var (operation, kind) = Translate(new ProbeSource());
+                site.Send(Login, operation, kind, it => respond(FindProblem(site.Name, it) ?? stranger));
+                break;
+            case not null when call is ReadSourceChanges read:
+                watch!.Read(Login, changes => respond(changes is null ? Region.NoResponse : Set(read, changes)));
+                break;
+            case EtcdSite etcd when etcd.TryServe(call):
+                respond(null);
+                break;
+            case EtcdSite etcd:
+                etcd.Send(Login, Translate(call).Operation, RequestKind.LinearizableRead, it => respond(Complete(etcd, null, call, it)));
+                break;
+            case ClusterSite cluster when cluster.PickClient() is { } node:
+                ServeAtCluster(cluster, node, call, respond);
+                break;
+            default:
+                respond(Region.NoResponse);
+                break;
+        }
+    }
+
+    private void ServeAtCluster(ClusterSite cluster, ClientNode node, SourceCall call, Action<ReplicaProblem?> respond)
+    {
+        if (call is CheckWayBack check)
+        {
+            check.RestoresItself = node.Feeder.RestoresItself;
+            var probe = new ProbeSource { Target = new(check.OwnUrls, own.Id, cluster.Id) };
+            new SourceLink(region, cluster, node).Send(probe, problem => respond(Set(check, problem?.Detail ?? "")));
+            return;
+        }
+
+        var (operation, kind) = Translate(call);
+        var mayRun = operation is not ReplicaOperation it || it.Version <= cluster.Store.Version || node.MayRaiseVersion;
+        operation = mayRun ? operation : new ReadReplicaState();
+        node.Serve(Login, operation, kind, result => respond(Complete(cluster, node, call, result)));
+    }
+
+    private ReplicaProblem? Complete(Site source, ClientNode? node, SourceCall call, OperationResult? result)
+    {
+        watch = call is OpenSourceWatch open ? new SourceWatch(region, source, open.From) : watch;
+        return (call, result) switch
+        {
+            (ProbeSource it, ReplicaResult known) => Set(it, node!.Feeder.Present(known, source.Name)),
+            (ReadSourceRange it, RangeResult page) => Set(it, ToPage(source, it, page)),
+            (ReadSourceKeys it, TransactionResult all) =>
+                Set(it, new([.. all.Results.Cast<RangeResult>().SelectMany(page => page.KeyValues)], More: false)),
+            (SourceCall<SourcePage> it, FailedResult { Error: StoreError.Compacted }) =>
+                Set(it, new([], More: false) { IsCompacted = true }),
+            (CountSourceKeys it, RangeResult all) => Set(it, all.Count),
+            (ReadSourceLeases it, ReplicaResult known) => Set(it, known.Leases),
+            (ReadUsersVersion it, AccessResult { State: var state }) => Set(it, ((ulong)state.Version, true)),
+            (ReadSourceUsers it, AccessResult) when source.Store.Access is var all => Set(it, new(
+                all.State with { TokenKey = region.DrawTokenKey() }, [.. all.Roles.Values.Reverse()], [.. all.Users.Values.Reverse()])),
+            (ReadSourceQuotas it, QuotasResult all) => Set(it, [.. all.Quotas.Select(use => use.Quota)]),
+            _ => FindProblem(source.Name, result),
+        };
+    }
+
+    private SourcePage ToPage(Site source, ReadSourceRange read, RangeResult page)
+    {
+        // The comparison's pages do not shrink with the options, and never have this limit.
+        var bytes = page.KeyValues.Sum(Entries.BytesOf);
+        if (source is EtcdSite && read.Limit == region.Feeders.PageKeys && page.KeyValues.Count > SourcePager.CautiousKeys
+            && bytes > 2 * region.Feeders.PageBytes)
+        {
+            throw new ViolationException("replica-harm", $"etcd builds a response of {bytes} bytes.");
+        }
+
+        return page.More && page.KeyValues.Sum(it => it.Value.Length + 90) > ResponseBytesMax
+            ? new([], More: false) { IsTooLarge = true }
+            : new(page.KeyValues, page.More) { Count = page.Count };
+    }
 }

@@ -2,7 +2,7 @@ using Paxos.Protocol;
 using Paxos.Protocol.Replicating;
 using Paxos.Protocol.Store;
 
-namespace Paxos.Simulator.Replicating;
+namespace Paxos.Simulator.Lifecycle;
 
 /// <summary>Runs the routines of a real feeder on an agenda, for one incarnation of a client node.</summary>
 /// <param name="dateOffset">The node's Unix time at the agenda's start, in milliseconds.</param>

@@ -2,7 +2,7 @@ using System.Text;
 using Paxos.Protocol.Store;
 using Paxos.Protocol.Store.Engine;
 
-namespace Paxos.Simulator.Replicating;
+namespace Paxos.Simulator.Lifecycle;
 
 /// <summary>What two equal stores have in common, as text.</summary>
 internal static class StoreContent

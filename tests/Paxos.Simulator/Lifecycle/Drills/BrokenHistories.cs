@@ -3,21 +3,23 @@ using Paxos.Protocol.FlowControl;
 using Paxos.Protocol.Replicating;
 using Paxos.Protocol.Store;
 
-namespace Paxos.Simulator.Replicating;
+namespace Paxos.Simulator.Lifecycle.Drills;
 
 /// <summary>
 /// Bad days on which the source's history has a gap, a fork or an odd revision. The replica must heal where that is safe, and keep its data
 /// where it is not.
 /// </summary>
-internal sealed class BrokenHistories(ReplicaWorld world, ReplicaClients clients, ReplicaAdmin admin, StoreCluster replica)
+internal sealed class BrokenHistories(Region region, ReplicaJudge judge, ReplicaClients clients, ReplicaAdmin admin, ClusterSite replica)
 {
-    private readonly StoreCluster source = world.Judge.Owner;
+    private readonly Site source = judge.Owner;
 
     private bool IsStaging => replica.State.Fault is not null && replica.Store.Current().Metadata.StagedChanges.Count > 1;
 
-    public Action Draw() => world.Pick<Action>(
+    public Action[] All =>
+    [
         Heal, Heal, LackRoom, Bump, RestoreAndCompact, RestoreBehindHeartbeat, RestoreLongAgo, RestoreWithinRevision, FollowInChain,
-        LoseKeysAndCompact);
+        LoseKeysAndCompact,
+    ];
 
     private void Heal()
     {
@@ -27,14 +29,14 @@ internal sealed class BrokenHistories(ReplicaWorld world, ReplicaClients clients
         if (NeedsConsent(replica))
         {
             AwaitUnchanged(ReplicaCondition.SourceCompacted);
-            RequestResync();
+            admin.RequestResync(replica);
         }
 
         Step("a staged difference", () => IsStaging);
-        var feeder = replica.Nodes.Single(it => it.Name == replica.State.Feeder);
-        world.Pick<Action>(() => feeder.Restart(world.Pick(0, 10_000)), CompactPast, () => Write("meanwhile"))();
+        var feeder = replica.Nodes.Single(it => it.Process.Name == replica.State.Feeder);
+        region.Pick<Action>(() => feeder.Restart(region.Pick(0, 10_000)), CompactPast, () => Write("meanwhile"))();
         Step("the resynchronization", () => replica.State.Fault is null);
-        ReplicaWorld.Expect(replica.Store.Access.Roles.ContainsKey("gap"), "replica-resync", () => "Y11: newer keys have older users.");
+        ReplicaJudge.Require(replica.Store.Access.Roles.ContainsKey("gap"), "replica-resync", () => "Y11: newer keys have older users.");
         AwaitNewFeeder();
     }
 
@@ -42,12 +44,12 @@ internal sealed class BrokenHistories(ReplicaWorld world, ReplicaClients clients
     {
         SetCapacity(new(new(LimitKind.Memory, "learner", replica.Store.IndexBytes + 300), null, 1));
         CompactPast();
-        world.RunUntil("the fault", 60, () => replica.State.Fault is not null);
-        RequestResync();
+        region.RunUntil("the fault", 60, () => replica.State.Fault is not null);
+        admin.RequestResync(replica);
         AwaitUnchanged(ReplicaCondition.NoSpace);
-        ReplicaWorld.Expect(!IsStaging, "replica-resync", () => "a difference that does not fit stays in memory.");
+        ReplicaJudge.Require(!IsStaging, "replica-resync", () => "a difference that does not fit stays in memory.");
         SetCapacity(StoreCapacity.Unknown);
-        RequestResync();
+        admin.RequestResync(replica);
         Step("the resynchronization", () => replica.State.Fault is null);
         AwaitNewFeeder();
     }
@@ -62,20 +64,20 @@ internal sealed class BrokenHistories(ReplicaWorld world, ReplicaClients clients
 
     private void RestoreAndCompact()
     {
-        var heartbeats = world.Pick(0, 20);
+        var heartbeats = region.Pick(0, 20);
         Write("owner");
         Fork(() => WriteBefore(heartbeats));
         WriteBefore(heartbeats);
         CompactPast(writes: 12);
-        world.RunUntil("the fault", 60, () => replica.State.Fault is not null);
-        RequestResync();
+        region.RunUntil("the fault", 60, () => replica.State.Fault is not null);
+        admin.RequestResync(replica);
         AwaitUnchanged(ReplicaCondition.SourceRestored);
     }
 
     // Keys that were created after the backup look like deleted ones.
     private void LoseKeysAndCompact()
     {
-        if (world.Options.ResyncsWithoutProof)
+        if (region.Feeders.ResyncsWithoutProof)
         {
             return;
         }
@@ -90,7 +92,7 @@ internal sealed class BrokenHistories(ReplicaWorld world, ReplicaClients clients
         Fork(() =>
         {
             // Changed users start a check of their own, which would protect a lease that is lost with them.
-            source.Run(world.Pick<Operation>(new AddRoleOperation("lost"), new GrantLeaseOperation(99, 6_000)));
+            source.Run(region.Pick<Operation>(new AddRoleOperation("lost"), new GrantLeaseOperation(99, 6_000)));
             WriteBefore(heartbeats: 1);
         });
         source.KeyReadMilliseconds = 3_000;
@@ -98,16 +100,16 @@ internal sealed class BrokenHistories(ReplicaWorld world, ReplicaClients clients
         var before = StoreContent.All(replica.Store, isExact: true);
         AwaitUnchanged(ReplicaCondition.SourceRestored);
         var isKept = before == StoreContent.All(replica.Store, isExact: true);
-        ReplicaWorld.Expect(isKept, "replica-history", () => "Y10: users or leases are taken from a restored source.");
+        ReplicaJudge.Require(isKept, "replica-history", () => "Y10: users or leases are taken from a restored source.");
     }
 
     // So many keys have changed alike that only the comparison finds the fork.
     private void RestoreLongAgo()
     {
-        replica.Nodes.ForEach(node => node.Reconfigure(it => it with { ComparisonPauseMilliseconds = 600_000 }));
+        replica.Nodes.ForEach(node => node.Restart(0, it => it with { ComparisonPauseMilliseconds = 600_000 }));
         Fork(() => WriteBefore(heartbeats: 20));
         WriteBefore(heartbeats: 20);
-        world.RunUntil("a comparison after the break", 12, () => replica.State.Fault is not null);
+        region.RunUntil("a comparison after the break", 12, () => replica.State.Fault is not null);
     }
 
     // One value differs among more keys than are checked, and is overwritten. So only the last revision itself shows the fork.
@@ -130,43 +132,39 @@ internal sealed class BrokenHistories(ReplicaWorld world, ReplicaClients clients
 
     private void FollowInChain()
     {
-        var last = new StoreCluster(world, "d");
-        last.Nodes.Add(new FeederNode(world, last, world.Options with { Name = "d1", Source = replica.Name }));
-        world.Clusters.Add(last);
-        last.Nodes[0].Restart(0);
+        var last = admin.StartReplica("d", replica, nodes: 1);
         admin.Settle();
-        for (var round = 0; round < 6 && source.IsEtcd; round++)
+        for (var round = 0; round < 6 && source is EtcdSite etcd; round++)
         {
-            source.ChangeTwice([.. Enumerable.Range(0, 4).Select(index => (ReplicaClients.Bytes($"a{index}"), world.Random.Chance(0.5)))]);
+            etcd.ChangeTwice([.. Enumerable.Range(0, 4).Select(index => (ReplicaClients.Bytes($"a{index}"), region.Random.Chance(0.5)))]);
         }
 
         Write("chain");
         admin.Settle();
         CompactPast();
-        world.RunUntil("the fault", 60, () => replica.State.Fault is not null || replica.Store.Revision == source.Store.Revision);
-        RequestResync();
+        region.RunUntil("the fault", 60, () => replica.State.Fault is not null || replica.Store.Revision == source.Store.Revision);
+        admin.RequestResync(replica);
         if (NeedsConsent(last))
         {
-            world.RunUntil("the fault", 120, () => last.State.Fault is not null || last.Store.Revision == source.Store.Revision);
-            RequestResync(last);
+            region.RunUntil("the fault", 120, () => last.State.Fault is not null || last.Store.Revision == source.Store.Revision);
+            admin.RequestResync(last);
         }
 
-        world.RunUntil("a healed chain", 120, () => last.Store.Revision == source.Store.Revision);
-        last.Nodes[0].Restart(afterMilliseconds: int.MaxValue);
-        world.Clusters.Remove(last);
+        region.RunUntil("a healed chain", 120, () => last.Store.Revision == source.Store.Revision);
+        last.Stop(isGraceful: true);
+        region.Sites.Remove(last.Name);
     }
 
     // The replica gets the writes, and the source returns without them.
     private void Fork(Action write)
     {
-        var backup = source.Clone();
+        var backup = source.CopyStore();
         write();
         admin.Settle();
-        world.Judge.IsSuspended = true;
+        judge.IsSuspended = true;
         source.IsStopped = true;
-        world.Agenda.Run(5_000 + (3 * world.SyncMilliseconds));
-        source.Store = backup;
-        source.Incarnation++;
+        region.Agenda.Run(5_000 + (3 * region.CommandMilliseconds));
+        source.RollBack(backup);
         source.IsStopped = false;
     }
 
@@ -188,27 +186,17 @@ internal sealed class BrokenHistories(ReplicaWorld world, ReplicaClients clients
         source.Run(new GrantLeaseOperation(98, 6_000));
         for (var index = 0; index < writes; index++)
         {
-            source.Run(clients.Put($"c{index}") with { Lease = world.Pick(0, 98) });
+            source.Run(clients.Put($"c{index}") with { Lease = region.Pick(0, 98) });
         }
 
-        source.Run(new CompactOperation(source.Store.Revision - world.Pick(0, 2)));
+        source.Run(new CompactOperation(source.Store.Revision - region.Pick(0, 2)));
     }
 
-    private void SetCapacity(StoreCapacity capacity) => replica.Nodes.ForEach(node => node.SetCapacity(capacity));
+    private void SetCapacity(StoreCapacity capacity) => replica.Nodes.ForEach(node => node.Feeder.Capacity = capacity);
 
     // The initial cluster version cannot record the proof that the source has kept its disks.
-    private bool NeedsConsent(StoreCluster cluster) => !world.Options.ResyncsWithoutProof
-        && (world.At(cluster.State.Source).IsEtcd || cluster.Store.Version == ClusterVersion.Initial);
-
-    private void RequestResync() => RequestResync(replica);
-
-    private void RequestResync(StoreCluster cluster)
-    {
-        if (world.Pick([.. cluster.Nodes]).PlanResync().Command is { } command)
-        {
-            cluster.Run(command, asNode: true);
-        }
-    }
+    private bool NeedsConsent(ClusterSite cluster) => !region.Feeders.ResyncsWithoutProof
+        && (region.At(cluster.State.Source) is EtcdSite || cluster.Store.Version == ClusterVersion.Initial);
 
     // A resynchronization ends the feeder's epoch, and the next claim would interrupt a fence.
     private void AwaitNewFeeder()
@@ -219,16 +207,16 @@ internal sealed class BrokenHistories(ReplicaWorld world, ReplicaClients clients
 
     // It looks between any two commands of the feeder.
     private void Step(string what, Func<bool> holds) =>
-        world.RunUntil(what, 120, holds, stepMilliseconds: 1 + (world.SyncMilliseconds / 2));
+        region.RunUntil(what, 120, holds, stepMilliseconds: 1 + (region.CommandMilliseconds / 2));
 
     private void AwaitUnchanged(params ReplicaCondition[] conditions)
     {
         var before = StoreContent.Keys(replica.Store);
-        world.RunUntil($"the condition {conditions[0]}", 60, IsShown);
-        world.Agenda.Run(20_000);
-        ReplicaWorld.Expect(
+        region.RunUntil($"the condition {conditions[0]}", 60, IsShown);
+        region.Agenda.Run(20_000);
+        ReplicaJudge.Require(
             IsShown() && before == StoreContent.Keys(replica.Store), "replica-resync", () => $"Y11: {replica} has not kept its data.");
 
-        bool IsShown() => replica.Nodes.TrueForAll(node => conditions.Contains(node.Health.Condition));
+        bool IsShown() => replica.Nodes.TrueForAll(node => conditions.Contains(node.Feeder.Health.Condition));
     }
 }
