@@ -56,6 +56,9 @@ internal sealed class ClusterSite : Site
 
     public override List<ClientNode> Nodes => clients.FindAll(node => node.IsOpen);
 
+    /// <summary>Whether it lets no other cluster raise its version, as one of 0.8.0 with an absent member.</summary>
+    public bool RefusesRaise { get; init; }
+
     /// <summary>How many of a source's keys and changes the feeders have sent to the log, with those that the store already had.</summary>
     public long LoggedEntries { get; set; }
 

@@ -83,6 +83,10 @@ internal sealed class BrokenHistories(Region region, ReplicaJudge judge, Replica
         }
 
         Fork(() => Write("only-copy"));
+
+        // A key that stayed at the lost revision would show the fork.
+        Write("passing");
+        source.Run(new DeleteRangeOperation(ReplicaClients.Bytes("passing"), default));
         CompactPast(writes: 12);
         AwaitUnchanged(ReplicaCondition.SourceCompacted, ReplicaCondition.SourceRestored);
     }

@@ -15,8 +15,9 @@ internal sealed class FenceDrills(Region region, ReplicaJudge judge, ReplicaClie
     [
         Interrupt, Interrupt, Interrupt, Interrupt, Freeze, Obstruct, PromoteAfterUndo,
         .. source is EtcdSite
-            ? new Action[] { DisarmUnseen, ReturnAfterDisarm, ChangeUsers, ReuseLease, MeetOtherFence, LoseFencedEtcd }
-            : [PromoteLate, ForceSourceBack, PromoteLate, ForceSourceBack, Interrupt, Interrupt],
+            ? new Action[] { DisarmUnseen, ReturnAfterDisarm, ChangeUsers, ReuseLease, MeetOtherFence, LoseFencedEtcd, ChangeUnseen }
+            : [PromoteLate, ForceSourceBack, PromoteLate, ForceSourceBack, Interrupt, Interrupt, RepeatOldUndo],
+        LoseLinkWhileFencing,
     ];
 
     private EtcdSite Etcd => (EtcdSite)source;
@@ -88,6 +89,40 @@ internal sealed class FenceDrills(Region region, ReplicaJudge judge, ReplicaClie
         admin.Unfence(replica);
         StepUntil("the undo", () => source.AcceptsWrites);
         replica.Run(new PromoteReplica(replica.State.Term));
+    }
+
+    private void RepeatOldUndo()
+    {
+        admin.FenceAndWait(replica);
+        var undo = new ResumeSource(replica.Id, replica.State.Term);
+        admin.Settle();
+        admin.FenceAndWait(replica);
+        source.Run(undo);
+        Expect(!source.AcceptsWrites, "Y5: the undo of an earlier fence lifts this one");
+    }
+
+    private void LoseLinkWhileFencing()
+    {
+        admin.Fence(replica, new() { TimeoutMilliseconds = TimeoutMilliseconds });
+        StepUntil("the pause", () => replica.State.HoldsFence);
+        Cut(replica);
+        region.Agenda.Run(2 * TimeoutMilliseconds);
+        Expect(replica.State.Stage != ReplicaStage.Fencing, "Y7: an incomplete fence outlasts its deadline");
+        Cut(replica, isCut: false);
+    }
+
+    // No poll shows a lease's new time or, at etcd 3.4, a new password. The judge compares both at the promotion.
+    private void ChangeUnseen()
+    {
+        const long lease = 100;
+        source.Run(new GrantLeaseOperation(lease, 3_600));
+        source.Run(new AddUserOperation("unseen", ReplicaClients.Bytes("old")));
+        admin.Settle();
+        source.Run(new RevokeLeaseOperation(lease));
+        source.Run(new GrantLeaseOperation(lease, 7_200));
+        source.Run(new ChangePasswordOperation("unseen", ReplicaClients.Bytes("new")));
+        admin.FenceAndWait(replica);
+        admin.PromoteAndWait(replica);
     }
 
     private void LoseFencedEtcd()

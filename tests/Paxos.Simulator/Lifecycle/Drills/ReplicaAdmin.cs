@@ -9,7 +9,10 @@ internal sealed class ReplicaAdmin(Region region, ReplicaJudge judge, ReplicaCli
 {
     /// <summary>A cluster with one process of all roles, and further ones that are only client nodes.</summary>
     public static ClusterSite CreateCluster(Region region, string name, int nodes) =>
-        new(region, name, new([.. Topology.Together(1).Processes, .. Topology.Apart(0, 0, 0, clients: nodes - 1).Processes]));
+        new(region, name, new([.. Topology.Together(1).Processes, .. Topology.Apart(0, 0, 0, clients: nodes - 1).Processes]))
+        {
+            RefusesRaise = region.Random.Chance(0.5),
+        };
 
     public ClusterSite StartReplica(string name, Site source, int nodes)
     {
