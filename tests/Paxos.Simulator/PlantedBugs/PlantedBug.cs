@@ -262,6 +262,7 @@ internal enum PlantedBug
     VersionsAreTrusted,
     StagedPartsNotSaved,
     FirstChangeWins,
+    LargeValueHoldsBack,
     LastRevisionNotReread,
     PagesIgnoreSizes,
     OnlyLastKeyIsChecked,
