@@ -99,7 +99,7 @@ public sealed class WriteVerdictTests(BrowserFixture browser, ITestOutputHelper 
     private async Task FillAsync(ProcessCluster cluster, string limit, string node, string words, int keyBytes = 0)
     {
         await using var page = await browser.OpenAsync();
-        await page.GoToAsync(new Uri($"http://127.0.0.1:{cluster["learner1"].WebPort}/"));
+        await page.GoToAsync($"http://127.0.0.1:{cluster["learner1"].WebPort}/");
         var sinceTaken = Stopwatch.StartNew();
         string[] texts = [];
         var metric = "";

@@ -5,7 +5,7 @@ namespace Paxos.Node.Tests.Archiving;
 public sealed class MinioServer : S3Server
 {
     protected override ProcessStartInfo Prepare(string folder) =>
-        new(FindProgram("minio", "minio"), ["server", "--quiet", $"--address=127.0.0.1:{Port}", $"{folder}/data"])
+        new(InstalledProgram.Require("minio", "minio/bin"), ["server", "--quiet", $"--address=127.0.0.1:{Port}", $"{folder}/data"])
         {
             Environment =
             {

@@ -53,11 +53,6 @@ public abstract class S3Server : IAsyncLifetime, IDisposable
         new BasicAWSCredentials("writer", Secret),
         new AmazonS3Config { ServiceURL = $"http://127.0.0.1:{Port}", ForcePathStyle = true, MaxErrorRetry = 0 });
 
-    /// <summary>Looks on the PATH, and then where <c>./test.sh --install</c> puts the package.</summary>
-    protected static string FindProgram(string name, string package) =>
-        (Environment.GetEnvironmentVariable("PATH") ?? "").Split(':').Append($"{Repository.Root}/artifacts/{package}/bin")
-            .Select(place => Path.Combine(place, name)).First(File.Exists);
-
     protected abstract ProcessStartInfo Prepare(string folder);
 
     private async Task CreateBucketAsync()

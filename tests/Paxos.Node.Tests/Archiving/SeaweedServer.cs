@@ -16,7 +16,7 @@ public sealed class SeaweedServer : S3Server
         File.WriteAllText($"{folder}/users.json", Users);
         string[] parts = ["s3", "master", "volume", "filer"];
         return new(
-            FindProgram("weed", "seaweedfs"),
+            InstalledProgram.Require("weed", "seaweedfs/bin"),
             [
                 "-logdir", folder, "-alsologtostderr=false", "server", "-dir", folder, "-ip=127.0.0.1", "-s3",
                 "-s3.config", $"{folder}/users.json", "-s3.port.iceberg=0", "-master.telemetry=false", "-master.volumeSizeLimitMB=64",

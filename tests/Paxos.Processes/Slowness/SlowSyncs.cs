@@ -4,7 +4,7 @@ namespace Paxos.Processes.Slowness;
 internal static class SlowSyncs
 {
     /// <summary>Started in the program's place, with its arguments and <see cref="Variables"/>.</summary>
-    public static string Launcher { get; } = Path.Combine(Programs.FindRoot(), "tests", "Paxos.Processes", "Slowness", "slow-syncs.sh");
+    public static string Launcher { get; } = Path.Combine(Repository.Root, "tests", "Paxos.Processes", "Slowness", "slow-syncs.sh");
 
     /// <exception cref="NotSupportedException">strace is not installed.</exception>
     public static IReadOnlyDictionary<string, string> Variables(string program, TimeSpan delay)
@@ -20,8 +20,7 @@ internal static class SlowSyncs
     /// <exception cref="NotSupportedException">strace is not installed.</exception>
     public static void CheckInstalled()
     {
-        var folders = (Environment.GetEnvironmentVariable("PATH") ?? "").Split(':');
-        if (!folders.Any(folder => File.Exists(Path.Combine(folder, "strace"))))
+        if (InstalledProgram.Find("strace") is null)
         {
             throw new NotSupportedException("Slow syncs need strace. Run: apt-get install strace");
         }

@@ -1,11 +1,11 @@
 using System.Text.Json;
 using Paxos.Processes;
-using Paxos.Processes.Browsing;
+using PuppeteerSharp;
 
 namespace Paxos.Node.Tests.Observability.Pages;
 
 /// <summary>The cluster's page in a tab, as its reader uses it.</summary>
-internal sealed class ClusterPage(ChromiumPage tab) : IAsyncDisposable
+internal sealed class ClusterPage(IPage tab) : IAsyncDisposable
 {
     private static readonly Lazy<Task<string>> Axe = new(async () =>
     {
@@ -13,53 +13,55 @@ internal sealed class ClusterPage(ChromiumPage tab) : IAsyncDisposable
         return await File.ReadAllTextAsync(Path.Combine(Repository.Root, "tests/checks/node_modules/axe-core/axe.min.js"));
     });
 
-    public ChromiumPage Tab => tab;
+    private readonly IReadOnlyCollection<string> complaints = tab.RecordComplaints();
+
+    public IPage Tab => tab;
 
     public static async Task<ClusterPage> OpenAsync(BrowserFixture browser, ClusterNode node)
     {
         var page = new ClusterPage(await browser.OpenAsync());
         await page.Tab.ShowAsAsync(1280, 800, "light");
-        await page.Tab.GoToAsync(new Uri($"http://127.0.0.1:{node.WebPort}/"));
+        await page.Tab.GoToAsync($"http://127.0.0.1:{node.WebPort}/");
         await page.UntilShownAsync("#seen", node.Name);
         return page;
     }
 
     public Task UntilShownAsync(string selector, string text) => tab.WaitForAsync(Find(selector, text));
 
-    public Task GoAsync(string filters) => tab.EvaluateAsync($"location.hash = {Quote(filters)}");
+    public Task GoAsync(string filters) => tab.EvaluateExpressionAsync($"location.hash = {Quote(filters)}");
 
     public async Task ClickAsync(string selector, string text)
     {
         await UntilShownAsync(selector, text);
-        await tab.EvaluateAsync($"{Find(selector, text)}.click()");
+        await tab.EvaluateExpressionAsync($"{Find(selector, text)}.click()");
     }
 
     public async Task FillAsync(string selector, string text)
     {
-        await tab.EvaluateAsync($"document.querySelector({Quote(selector)}).select()");
-        await tab.TypeAsync(text);
+        await tab.EvaluateExpressionAsync($"document.querySelector({Quote(selector)}).select()");
+        await tab.Keyboard.SendCharacterAsync(text);
     }
 
     /// <summary>At a phone's and a desk's width, light and dark: it fits, and axe-core finds nothing. It saves a picture of each.</summary>
     public async Task AssertUsableAsync(string name)
     {
-        await tab.EvaluateAsync($"{await Axe.Value}; 0");
+        await tab.EvaluateExpressionAsync($"{await Axe.Value}; 0");
         (int, string)[] views = TestRun.IsLong
             ? [(390, "dark"), (390, "light"), (1280, "dark"), (1280, "light")]
             : [(390, "dark"), (1280, "light")];
         foreach (var (width, scheme) in views)
         {
             await tab.ShowAsAsync(width, width < 1_000 ? 844 : 900, scheme);
-            await tab.EvaluateAsync("new Promise((resolve) => requestAnimationFrame(() => requestAnimationFrame(resolve)))");
-            await tab.SaveScreenshotAsync(Path.Combine(AppContext.BaseDirectory, "screenshots", $"{name}-{width}-{scheme}.png"), false);
-            var found = await tab.EvaluateAsync(
+            await tab.EvaluateExpressionAsync("new Promise((resolve) => requestAnimationFrame(() => requestAnimationFrame(resolve)))");
+            await tab.SaveScreenshotAsync($"{name}-{width}-{scheme}", wholePage: false);
+            var found = await tab.EvaluateExpressionAsync<string>(
                 "axe.run().then((all) => all.violations.map((it) => `${it.id}: ${it.nodes[0].html}`).join())");
-            Assert.True($"{found}".Length == 0, $"{name}, {width} px, {scheme}: {found}");
-            Assert.InRange((int)(await tab.EvaluateAsync("document.documentElement.scrollWidth"))!, 1, width);
+            Assert.True(found.Length == 0, $"{name}, {width} px, {scheme}: {found}");
+            Assert.InRange(await tab.EvaluateExpressionAsync<int>("document.documentElement.scrollWidth"), 1, width);
         }
 
         // A request that fails is reported by the browser, and the page says so itself.
-        Assert.DoesNotContain(tab.Complaints, complaint => !complaint.Contains("\"network\"", StringComparison.Ordinal));
+        Assert.All(complaints, complaint => Assert.StartsWith("Failed to load resource", complaint, StringComparison.Ordinal));
     }
 
     public ValueTask DisposeAsync() => tab.DisposeAsync();

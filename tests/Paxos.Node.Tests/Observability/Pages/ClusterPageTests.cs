@@ -60,7 +60,7 @@ public sealed class ClusterPageTests(BrowserFixture browser) : IClassFixture<Bro
 
         await using var other = await ClusterPage.OpenAsync(browser, cluster["client1"]);
         await other.ClickAsync("#way a", "learner2");
-        await cluster.UntilAsync("the link is followed", async () => $"{await other.Tab.EvaluateAsync("location.pathname")}" != "/");
+        await other.Tab.WaitForAsync("location.pathname !== '/'");
         await other.UntilShownAsync("#name", "learner2");
         await other.UntilShownAsync("#lines", "learner2 starts");
     }
@@ -193,9 +193,9 @@ public sealed class ClusterPageTests(BrowserFixture browser) : IClassFixture<Bro
         await page.UntilShownAsync("#lines", "client1 starts");
 
         Assert.DoesNotContain("hidden/", await page.Tab.TextAsync("main"), StringComparison.Ordinal);
-        var open = await page.Tab.EvaluateAsync(
+        var open = await page.Tab.EvaluateExpressionAsync<string>(
             "Promise.all(['metrics', 'api/status', 'api/overview'].map(async (path) => (await fetch(path)).text())).then(String)");
-        Assert.DoesNotMatch("hidden/|shop/", $"{open}");
+        Assert.DoesNotMatch("hidden/|shop/", open);
         await page.GoAsync("tab=keys");
         await page.ClickAsync("#logout", "Log out");
         await page.UntilShownAsync("#failure:not([hidden])", "Log in");
@@ -213,7 +213,7 @@ public sealed class ClusterPageTests(BrowserFixture browser) : IClassFixture<Bro
         await SampleUsers.EnableAsync(channel);
         await using var page = new ClusterPage(await browser.OpenAsync());
 
-        await page.Tab.GoToAsync(new Uri($"http://alice:{Uri.EscapeDataString(SampleUsers.Password)}@{member.Endpoint}/#tab=keys"));
+        await page.Tab.GoToAsync($"http://alice:{Uri.EscapeDataString(SampleUsers.Password)}@{member.Endpoint}/#tab=keys");
 
         await page.UntilShownAsync("#tree", "apple");
         await page.UntilShownAsync("#notices .panel", "over plaintext");
@@ -271,6 +271,6 @@ public sealed class ClusterPageTests(BrowserFixture browser) : IClassFixture<Bro
     {
         await page.FillAsync("#user", "ann");
         await page.FillAsync("#password", password);
-        await page.Tab.PressAsync("Enter");
+        await page.Tab.Keyboard.PressAsync("Enter");
     }
 }

@@ -1,8 +1,8 @@
 using System.Globalization;
 using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Time.Testing;
-using Paxos.Processes.Browsing;
 using Paxos.Protocol.Reports;
+using PuppeteerSharp;
 
 namespace Paxos.Node.Tests.Observability.Pages;
 
@@ -31,6 +31,7 @@ public sealed class ViewLogsPageTests(BrowserFixture browser) : IClassFixture<Br
         await using var host = await WebHost.StartAsync(StatusSamples.Everything);
         LogSamples.Append(host);
         await using var page = await browser.OpenAsync();
+        var complaints = page.RecordComplaints();
         await page.ShowAsAsync(width, height, scheme);
 
         await OpenAsync(page, host);
@@ -44,8 +45,8 @@ public sealed class ViewLogsPageTests(BrowserFixture browser) : IClassFixture<Br
         Assert.Equal(10, await page.CountAsync("#members .member"));
         Assert.Equal(4, await page.CountAsync("#sections section"));
         await AssertFitsAsync(page);
-        await page.SaveScreenshotAsync(ScreenshotPath($"everything-{width}-{scheme}"), wholePage: width < 1_000);
-        Assert.Empty(page.Complaints);
+        await page.SaveScreenshotAsync($"everything-{width}-{scheme}", wholePage: width < 1_000);
+        Assert.Empty(complaints);
     }
 
     [Theory]
@@ -54,6 +55,7 @@ public sealed class ViewLogsPageTests(BrowserFixture browser) : IClassFixture<Br
     {
         await using var host = await WebHost.StartAsync(StatusSamples.Blank);
         await using var page = await browser.OpenAsync();
+        var complaints = page.RecordComplaints();
         await page.ShowAsAsync(width, height, scheme);
 
         await OpenAsync(page, host);
@@ -61,8 +63,8 @@ public sealed class ViewLogsPageTests(BrowserFixture browser) : IClassFixture<Br
         Assert.Contains("It must not vote.", await page.TextAsync("#reason"), StringComparison.Ordinal);
         Assert.Equal("No lines yet.", await page.TextAsync("#empty"));
         await AssertFitsAsync(page);
-        await page.SaveScreenshotAsync(ScreenshotPath($"blank-{width}-{scheme}"), wholePage: width < 1_000);
-        Assert.Empty(page.Complaints);
+        await page.SaveScreenshotAsync($"blank-{width}-{scheme}", wholePage: width < 1_000);
+        Assert.Empty(complaints);
     }
 
     [Fact]
@@ -71,7 +73,7 @@ public sealed class ViewLogsPageTests(BrowserFixture browser) : IClassFixture<Br
         await using var host = await WebHost.StartAsync(StatusSamples.Everything with { Warnings = ["<b>expires</b>"] });
         await using var page = await browser.OpenAsync();
 
-        await page.GoToAsync(new Uri($"http://paxos:secret@{host.Http.BaseAddress!.Authority}/view-logs"));
+        await page.GoToAsync($"http://paxos:secret@{host.Http.BaseAddress!.Authority}/view-logs");
         await page.WaitForAsync("document.querySelectorAll('#warnings p').length === 2");
 
         Assert.Equal("TLS: migrating. These ports still accept plaintext: client (2 open).", await page.TextAsync("#warnings p"));
@@ -88,10 +90,11 @@ public sealed class ViewLogsPageTests(BrowserFixture browser) : IClassFixture<Br
         host.Log(LogLevel.Warning, "warning about Ballots");
         host.Log(LogLevel.Error, "error about disks");
         await using var page = await browser.OpenAsync();
+        var complaints = page.RecordComplaints();
         await OpenAsync(page, host);
         await page.WaitForAsync("document.querySelectorAll('.line').length === 4");
 
-        await ChooseLevelAsync(page, 3);
+        await page.SelectAsync("#level", "3");
         Assert.Equal(2, await page.CountAsync(".line"));
 
         await SearchAsync(page, "BALLOTS");
@@ -108,10 +111,10 @@ public sealed class ViewLogsPageTests(BrowserFixture browser) : IClassFixture<Br
         await SearchAsync(page, "nothing has this");
         Assert.Equal("No line matches the filter.", await page.TextAsync("#empty"));
 
-        await ChooseLevelAsync(page, 0);
+        await page.SelectAsync("#level", "0");
         await SearchAsync(page, "");
         Assert.Equal(7, await page.CountAsync(".line"));
-        Assert.Empty(page.Complaints);
+        Assert.Empty(complaints);
     }
 
     [Fact]
@@ -120,20 +123,21 @@ public sealed class ViewLogsPageTests(BrowserFixture browser) : IClassFixture<Br
         await using var host = await WebHost.StartAsync(StatusSamples.Everything);
         host.Log(LogLevel.Information, "before");
         await using var page = await browser.OpenAsync();
+        var complaints = page.RecordComplaints();
         await OpenAsync(page, host);
         await page.WaitForAsync($"{Shown}.includes('before')");
 
-        await page.EvaluateAsync("document.getElementById('pause').focus()");
-        await page.PressAsync(" ");
+        await page.FocusAsync("#pause");
+        await page.Keyboard.PressAsync("Space");
         Assert.Equal(1, await page.CountAsync("#pause[aria-pressed=true]"));
         host.Log(LogLevel.Information, "during the pause");
         await page.WaitForAsync("document.getElementById('pause').textContent === 'Resume (1 new)'");
         Assert.Equal(1, await page.CountAsync(".line"));
 
-        await page.PressAsync(" ");
+        await page.Keyboard.PressAsync("Space");
         Assert.Equal(2, await page.CountAsync(".line"));
         Assert.Equal("Pause", await page.TextAsync("#pause"));
-        Assert.Empty(page.Complaints);
+        Assert.Empty(complaints);
     }
 
     [Fact]
@@ -144,6 +148,7 @@ public sealed class ViewLogsPageTests(BrowserFixture browser) : IClassFixture<Br
         await using var host = await WebHost.StartAsync(status);
         host.Logs.Append(LogLevel.Error, Markup, 1, Markup);
         await using var page = await browser.OpenAsync();
+        var complaints = page.RecordComplaints();
 
         await OpenAsync(page, host);
         await page.WaitForAsync("document.querySelectorAll('.line').length === 1");
@@ -153,9 +158,9 @@ public sealed class ViewLogsPageTests(BrowserFixture browser) : IClassFixture<Br
         Assert.Equal(Markup, await page.TextAsync("#name"));
         Assert.Contains(Markup, await page.TextAsync("#reason"), StringComparison.Ordinal);
         Assert.Equal(0, await page.CountAsync("main script, main img, main b, header img, #reason img"));
-        Assert.Null(await page.EvaluateAsync("window.broken ?? null"));
+        Assert.Equal("undefined", await page.EvaluateExpressionAsync<string>("typeof window.broken"));
         await AssertFitsAsync(page);
-        Assert.Empty(page.Complaints);
+        Assert.Empty(complaints);
     }
 
     [Fact]
@@ -166,11 +171,12 @@ public sealed class ViewLogsPageTests(BrowserFixture browser) : IClassFixture<Br
 
         await OpenAsync(page, host);
 
-        var links = await page.EvaluateAsync("[...document.querySelectorAll('#members a[href]')].map((link) => link.href)");
+        var links = await page.EvaluateExpressionAsync<string[]>(
+            "[...document.querySelectorAll('#members a[href]')].map((link) => link.href)");
         var expected = StatusSamples.Everything.Members
             .Where(member => member.Name != StatusSamples.Everything.Name && member.WebAddress.Length > 0 && member.State == "Alive")
             .Select(member => $"http://{member.WebAddress}/view-logs");
-        Assert.Equal(expected, links!.AsArray().Select(link => link!.GetValue<string>()));
+        Assert.Equal(expected, links);
     }
 
     [Fact]
@@ -179,18 +185,19 @@ public sealed class ViewLogsPageTests(BrowserFixture browser) : IClassFixture<Br
         const string Height = "document.querySelector('#members .addresses').offsetHeight";
         await using var host = await WebHost.StartAsync(StatusSamples.Everything);
         await using var page = await browser.OpenAsync();
+        var complaints = page.RecordComplaints();
         await page.ShowAsAsync(360, 740, "light");
         await OpenAsync(page, host);
-        Assert.Equal(0, (await page.EvaluateAsync(Height))!.GetValue<int>());
+        Assert.Equal(0, await page.EvaluateExpressionAsync<int>(Height));
 
-        await page.EvaluateAsync("document.getElementById('details').focus()");
-        await page.PressAsync(" ");
+        await page.FocusAsync("#details");
+        await page.Keyboard.PressAsync("Space");
 
-        Assert.NotEqual(0, (await page.EvaluateAsync(Height))!.GetValue<int>());
+        Assert.NotEqual(0, await page.EvaluateExpressionAsync<int>(Height));
         Assert.Contains("peer 127.0.0.1:7003", await page.TextAsync("#members .addresses"), StringComparison.Ordinal);
         await AssertFitsAsync(page);
-        await page.SaveScreenshotAsync(ScreenshotPath("addresses-360-light"), wholePage: true);
-        Assert.Empty(page.Complaints);
+        await page.SaveScreenshotAsync("addresses-360-light", wholePage: true);
+        Assert.Empty(complaints);
     }
 
     [Fact]
@@ -208,7 +215,7 @@ public sealed class ViewLogsPageTests(BrowserFixture browser) : IClassFixture<Br
 
         await page.WaitForAsync("document.getElementById('condition').textContent === 'NoLeader'");
         Assert.Equal("proposer1 is now NoLeader. No proposer leads.", await page.TextAsync("#announcer"));
-        Assert.False((await page.EvaluateAsync("document.getElementById('reason').hidden"))!.GetValue<bool>());
+        Assert.False(await page.EvaluateExpressionAsync<bool>("document.getElementById('reason').hidden"));
     }
 
     [Fact]
@@ -219,12 +226,12 @@ public sealed class ViewLogsPageTests(BrowserFixture browser) : IClassFixture<Br
         await using var page = await browser.OpenAsync();
         await page.ShowAsAsync(360, 740, "light");
         await OpenAsync(page, host);
-        Assert.Equal("none may fail · proposer1", (await page.EvaluateAsync("document.title"))!.GetValue<string>());
+        Assert.Equal("none may fail · proposer1", await page.GetTitleAsync());
         Assert.Equal($"The cluster {StatusSamples.Everything.Service.Sentence}.", await page.TextAsync("#service"));
 
-        await page.EvaluateAsync("window.scrollTo(0, document.body.scrollHeight)");
+        await page.EvaluateExpressionAsync("window.scrollTo(0, document.body.scrollHeight)");
 
-        Assert.Equal(0, (await page.EvaluateAsync("document.getElementById('service').getBoundingClientRect().top"))!.GetValue<double>());
+        Assert.Equal(0, await page.EvaluateExpressionAsync<double>("document.getElementById('service').getBoundingClientRect().top"));
     }
 
     [Fact]
@@ -237,9 +244,7 @@ public sealed class ViewLogsPageTests(BrowserFixture browser) : IClassFixture<Br
 
         const string Cells = "[...document.querySelectorAll('#members .member')]"
             + ".map((member) => [...member.rows[0].cells].map((cell) => cell.textContent))";
-        var rows = (await page.EvaluateAsync(Cells))!.AsArray()
-            .Select(row => row!.AsArray().Select(cell => cell!.GetValue<string>()).ToList())
-            .ToList();
+        var rows = await page.EvaluateExpressionAsync<string[][]>(Cells);
         Assert.Equal(["acceptor2acceptor", "Dead", "–", "away 26 s"], rows[1]);
         Assert.Equal(["learner2learner", "Alive", "41 s", "5 h"], rows[6]);
         Assert.Equal("8 of 10 run", await page.TextAsync("#members-count"));
@@ -266,6 +271,7 @@ public sealed class ViewLogsPageTests(BrowserFixture browser) : IClassFixture<Br
     {
         await using var host = await WebHost.StartAsync(StatusSamples.Everything);
         await using var page = await browser.OpenAsync();
+        var complaints = page.RecordComplaints();
         await page.ShowAsAsync(1280, 800, "light");
         await OpenAsync(page, host);
         for (var number = 1; number <= 2_500; number++)
@@ -277,7 +283,7 @@ public sealed class ViewLogsPageTests(BrowserFixture browser) : IClassFixture<Br
         Assert.InRange(await page.CountAsync("#lines > *"), 1, 2_000);
         await page.WaitForAsync(AtEnd);
 
-        await page.EvaluateAsync("""
+        await page.EvaluateExpressionAsync("""
             new Promise((resolve) => {
               const view = document.getElementById('lines');
               view.addEventListener('scroll', () => resolve(), { once: true });
@@ -288,10 +294,10 @@ public sealed class ViewLogsPageTests(BrowserFixture browser) : IClassFixture<Br
         await page.WaitForAsync($"{Shown}.includes('one more')");
         Assert.Equal(1, await page.CountAsync("#newest:not([hidden])"));
 
-        await page.EvaluateAsync("document.getElementById('newest').click()");
+        await page.ClickAsync("#newest");
         await page.WaitForAsync(AtEnd);
         Assert.Equal(1, await page.CountAsync("#newest[hidden]"));
-        Assert.Empty(page.Complaints);
+        Assert.Empty(complaints);
     }
 
     [Fact]
@@ -300,6 +306,7 @@ public sealed class ViewLogsPageTests(BrowserFixture browser) : IClassFixture<Br
         const int Burst = 1_500;
         await using var host = await WebHost.StartAsync(StatusSamples.Everything, new() { SubscriptionLinesMax = 1 });
         await using var page = await browser.OpenAsync();
+        var complaints = page.RecordComplaints();
         await OpenAsync(page, host);
 
         for (var number = 1; number <= Burst; number++)
@@ -313,7 +320,7 @@ public sealed class ViewLogsPageTests(BrowserFixture browser) : IClassFixture<Br
         var missed = (Burst - shown).ToString("N0", CultureInfo.InvariantCulture);
         Assert.Equal($"{missed} missed", await page.TextAsync("#missed"));
         Assert.Contains("missed here.", await page.TextAsync(".gap"), StringComparison.Ordinal);
-        Assert.Empty(page.Complaints);
+        Assert.Empty(complaints);
     }
 
     [Fact]
@@ -330,9 +337,9 @@ public sealed class ViewLogsPageTests(BrowserFixture browser) : IClassFixture<Br
         await page.WaitForAsync("document.getElementById('tail').textContent === 'reconnecting'");
         await page.WaitForAsync("document.getElementById('condition').textContent === 'No response'");
         Assert.Contains("does not respond", await page.TextAsync("#service"), StringComparison.Ordinal);
-        Assert.Equal("No response · proposer1", (await page.EvaluateAsync("document.title"))!.GetValue<string>());
-        var filter = await page.EvaluateAsync("getComputedStyle(document.querySelector('main')).filter");
-        Assert.Equal("grayscale(1)", filter!.GetValue<string>());
+        Assert.Equal("No response · proposer1", await page.GetTitleAsync());
+        var filter = await page.EvaluateExpressionAsync<string>("getComputedStyle(document.querySelector('main')).filter");
+        Assert.Equal("grayscale(1)", filter);
 
         await using var next = await WebHost.StartAsync(StatusSamples.Everything, address: address);
         next.Log(LogLevel.Information, "of the second incarnation");
@@ -343,39 +350,42 @@ public sealed class ViewLogsPageTests(BrowserFixture browser) : IClassFixture<Br
         Assert.Equal("Ready", await page.TextAsync("#condition"));
     }
 
-    private static async Task OpenAsync(ChromiumPage page, WebHost host)
+    // The other tests assert that there are none.
+    [Fact]
+    public async Task Warnings_exceptions_and_violations_of_the_security_policy_are_complaints()
     {
-        await page.GoToAsync(new Uri(host.Http.BaseAddress!, "/view-logs"));
+        await using var host = await WebHost.StartAsync(StatusSamples.Everything);
+        await using var page = await browser.OpenAsync();
+        var complaints = page.RecordComplaints();
+        await OpenAsync(page, host);
+
+        await page.EvaluateExpressionAsync("""
+            console.warn('warned');
+            setTimeout(() => { throw new Error('thrown'); });
+            document.body.setAttribute('style', 'color: red');
+            """);
+
+        foreach (var words in new[] { "warned", "thrown", "Content Security Policy" })
+        {
+            await Wait.UntilAsync($"'{words}' is reported", () => complaints.Any(text => text.Contains(words, StringComparison.Ordinal)));
+        }
+    }
+
+    private static async Task OpenAsync(IPage page, WebHost host)
+    {
+        await page.GoToAsync($"{host.Http.BaseAddress}view-logs");
         await page.WaitForAsync(
             "document.getElementById('tail')?.textContent === 'live' && document.querySelector('#tiles dd') !== null");
     }
 
-    private static async Task ChooseLevelAsync(ChromiumPage page, int level)
+    private static async Task SearchAsync(IPage page, string text)
     {
-        await page.EvaluateAsync($"document.getElementById('level').value = '{level}'");
-        await page.EvaluateAsync("document.getElementById('level').dispatchEvent(new Event('change'))");
+        await page.ClickAsync("#search", new() { Count = 3 });
+        await page.Keyboard.PressAsync("Backspace");
+        await page.Keyboard.TypeAsync(text);
     }
 
-    private static async Task SearchAsync(ChromiumPage page, string text)
-    {
-        await page.EvaluateAsync("document.getElementById('search').focus()");
-        await page.EvaluateAsync("document.getElementById('search').select()");
-        if (text.Length == 0)
-        {
-            await page.EvaluateAsync("document.execCommand('delete')");
-            return;
-        }
-
-        await page.TypeAsync(text);
-    }
-
-    private static async Task AssertFitsAsync(ChromiumPage page)
-    {
-        var content = await page.EvaluateAsync("document.documentElement.scrollWidth");
-        var window = await page.EvaluateAsync("document.documentElement.clientWidth");
-        Assert.Equal(window!.GetValue<int>(), content!.GetValue<int>());
-    }
-
-    private static string ScreenshotPath(string name) =>
-        Path.Combine(AppContext.BaseDirectory, "screenshots", $"{name}.png");
+    private static async Task AssertFitsAsync(IPage page) => Assert.Equal(
+        await page.EvaluateExpressionAsync<int>("document.documentElement.clientWidth"),
+        await page.EvaluateExpressionAsync<int>("document.documentElement.scrollWidth"));
 }
