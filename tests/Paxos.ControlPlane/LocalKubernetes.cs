@@ -43,10 +43,9 @@ internal sealed class LocalKubernetes : IAsyncDisposable
     /// <param name="definitions">
     /// Custom resource definitions as YAML or JSON. Of kinds that come later the garbage collector learns only after half a minute.
     /// </param>
-    /// <param name="store">The <c>paxos-node</c>; null for that of <see cref="ProgramFinder.Node"/>.</param>
-    public static Task<LocalKubernetes> StartAsync(IReadOnlyList<string> definitions, string? store = null) => StartAsync(async made =>
+    public static Task<LocalKubernetes> StartAsync(IReadOnlyList<string> definitions) => StartAsync(async made =>
     {
-        await made.StartServerAsync(made.StartStore(store ?? ProgramFinder.Node));
+        await made.StartServerAsync(made.StartStore());
         foreach (var definition in definitions)
         {
             await made.DefineAsync(definition);
@@ -54,6 +53,9 @@ internal sealed class LocalKubernetes : IAsyncDisposable
 
         await made.StartControllersAsync();
     });
+
+    /// <summary>Starts only the API server and its store.</summary>
+    public static Task<LocalKubernetes> StartWithoutControllersAsync() => StartAsync(made => made.StartServerAsync(made.StartStore()));
 
     /// <summary>Starts only the API server, on a store that runs already.</summary>
     /// <param name="clients">The store's URLs, separated by commas.</param>
@@ -117,12 +119,13 @@ internal sealed class LocalKubernetes : IAsyncDisposable
     }
 
     /// <returns>Its URL for clients.</returns>
-    private string StartStore(string store)
+    private string StartStore()
     {
         var (clients, peers) = ($"http://127.0.0.1:{FreePorts.Take()}", $"http://127.0.0.1:{FreePorts.Take()}");
         servers.Start(
-            "store", store, "etcd", "--data-dir=store", $"--listen-client-urls={clients}", $"--advertise-client-urls={clients}",
-            $"--listen-peer-urls={peers}", $"--initial-advertise-peer-urls={peers}", $"--initial-cluster=default={peers}");
+            "store", NodeUnderTest.Path, "etcd", "--data-dir=store", $"--listen-client-urls={clients}",
+            $"--advertise-client-urls={clients}", $"--listen-peer-urls={peers}",
+            $"--initial-advertise-peer-urls={peers}", $"--initial-cluster=default={peers}");
         return clients;
     }
 
@@ -133,6 +136,8 @@ internal sealed class LocalKubernetes : IAsyncDisposable
             "kube-apiserver", server, $"--etcd-servers={clients}", "--bind-address=127.0.0.1", $"--secure-port={Address.Port}",
             "--advertise-address=127.0.0.1", "--endpoint-reconciler-type=none", "--service-cluster-ip-range=10.96.0.0/16",
             $"--tls-cert-file={Credentials.CertificateFile}", $"--tls-private-key-file={Credentials.KeyFile}",
+            $"--tls-sni-cert-key={Credentials.NamedCertificateFile},{Credentials.KeyFile}",
+            $"--client-ca-file={Credentials.CertificateFile}",
             $"--token-auth-file={Credentials.TokensFile}", "--authorization-mode=RBAC", "--service-account-issuer=control-plane",
             $"--service-account-key-file={Credentials.KeyFile}", $"--service-account-signing-key-file={Credentials.KeyFile}",
             "--enable-admission-plugins=PodNodeSelector,OwnerReferencesPermissionEnforcement");

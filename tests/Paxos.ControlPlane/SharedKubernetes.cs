@@ -1,5 +1,3 @@
-using Paxos.ControlPlane.Starting;
-
 namespace Paxos.ControlPlane;
 
 /// <summary>
@@ -12,9 +10,9 @@ internal static class SharedKubernetes
     private static Task<LocalKubernetes>? started;
 
     /// <summary>The custom resource definition as users get it.</summary>
-    public static string Definition => File.ReadAllText(Path.Combine(ProgramFinder.Root, "manifests", "crd", "paxosclusters.yaml"));
+    public static string Definition => File.ReadAllText(Path.Combine(Repository.Root, "manifests", "crd", "paxosclusters.yaml"));
 
-    public static string BackupDefinition => File.ReadAllText(Path.Combine(ProgramFinder.Root, "manifests", "crd", "paxosbackups.yaml"));
+    public static string BackupDefinition => File.ReadAllText(Path.Combine(Repository.Root, "manifests", "crd", "paxosbackups.yaml"));
 
     public static Task<LocalKubernetes> GetAsync()
     {

@@ -3,6 +3,8 @@ using System.Text;
 using k8s;
 using k8s.Exceptions;
 using Microsoft.Extensions.Time.Testing;
+using Paxos.ControlPlane;
+using Paxos.ControlPlane.Starting;
 using Paxos.Kubernetes;
 using Paxos.Kubernetes.Connection;
 
@@ -127,23 +129,24 @@ public sealed class KubeconfigConnectionTests : IDisposable
     }
 
     [Fact]
+    [Trait("Area", "kubernetes")]
     public async Task A_server_is_trusted_by_its_authority_and_its_name()
     {
-        await using var server = new TlsServer();
-        File.WriteAllText(Path.Combine(folder, "token"), "secret\n");
-        var lines = string.Concat(server.AuthorityData.Chunk(64).Select(line => $"\n      {new string(line)}"));
+        var kubernetes = await SharedKubernetes.GetAsync();
+        File.WriteAllText(Path.Combine(folder, "token"), $"{kubernetes.Credentials.Token}\n");
+        var lines = string.Concat(kubernetes.Credentials.AuthorityData.Chunk(64).Select(line => $"\n      {new string(line)}"));
         var authority = $"certificate-authority-data: |{lines}";
 
-        await SendAsync(Connect($"{authority}\n    tls-server-name: {TlsServer.Name}", "tokenFile: token", new Uri(server.Address)));
-        var asked = server.LastRequest;
-        var failure = await Assert.ThrowsAsync<ApiServerException>(
-            () => SendAsync(Connect(authority, "tokenFile: token", new Uri(server.Address))));
+        // None of its certificates has this name.
+        var server = new UriBuilder(kubernetes.Address) { Host = "localhost" }.Uri;
 
-        Assert.Equal(TlsServer.Name, asked.ServerName);
-        Assert.Contains("Authorization: Bearer secret\n", asked.Head, StringComparison.Ordinal);
+        await SendAsync(Connect($"{authority}\n    tls-server-name: {Credentials.ServerName}", "tokenFile: token", server));
+        var failure = await Assert.ThrowsAsync<ApiServerException>(() => SendAsync(Connect(authority, "tokenFile: token", server)));
+
         Assert.Contains("RemoteCertificateNameMismatch", failure.Message, StringComparison.Ordinal);
     }
 
+    // The server refuses this request without a token.
     private static async Task SendAsync(KubernetesClientConfiguration connection)
     {
         using var client = new k8s.Kubernetes(connection);
@@ -153,7 +156,7 @@ public sealed class KubeconfigConnectionTests : IDisposable
             Timeout = TimeLimits.Kubernetes,
             ServerName = connection.TlsServerName,
         };
-        await api.SendAsync(new ApiRequest(HttpMethod.Get, new EntityType("", "v1", "Pod", "pods"), "version"), CancellationToken.None);
+        await api.SendAsync(new ApiRequest(HttpMethod.Get, new EntityType("", "v1", "Pod", "pods"), "api/v1"), CancellationToken.None);
     }
 
     // Lines of a cluster and of a user, in a kubeconfig with Windows' line ends and mark.

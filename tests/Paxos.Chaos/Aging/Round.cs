@@ -1,6 +1,5 @@
 using Paxos.Processes.Load;
 using Paxos.Protocol.Store;
-using Paxos.Testing;
 
 namespace Paxos.Chaos.Aging;
 

@@ -1,6 +1,5 @@
 using System.Net;
 using Paxos.Processes.Slowness;
-using Paxos.Testing;
 
 namespace Paxos.Chaos.Faults;
 

@@ -45,7 +45,7 @@ internal static class PlantedBugs
         var report = new Report(progress);
         try
         {
-            var program = await BuildAsync(Programs.FindRoot());
+            var program = await BuildAsync(Repository.Root);
             progress.Say("The node with the planted bugs is built.");
             var sound = await JudgeAsync(program, bug: null, [], cancellationToken);
             report.Check("without a bug the history is accepted", sound.IsLinearizable ? null : sound.ToString());

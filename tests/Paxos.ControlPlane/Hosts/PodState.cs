@@ -1,6 +1,6 @@
 namespace Paxos.ControlPlane.Hosts;
 
-/// <summary>How a pod is.</summary>
+/// <summary>How a pod is. It has no address, so that nobody calls a pod that only says that it runs.</summary>
 internal sealed record PodState
 {
     /// <summary>It runs, and is ready.</summary>
@@ -12,7 +12,7 @@ internal sealed record PodState
     /// <summary>It has ended well.</summary>
     public static PodState Succeeded { get; } = new() { Phase = "Succeeded" };
 
-    /// <summary><c>Pending</c>, <c>Running</c>, <c>Succeeded</c> or <c>Failed</c>.</summary>
+    /// <summary><c>Pending</c>, <c>Running</c> or <c>Succeeded</c>.</summary>
     public string Phase { get; init; } = "Running";
 
     /// <summary>Whether all its containers are ready.</summary>
@@ -26,7 +26,4 @@ internal sealed record PodState
 
     /// <summary>How often its containers were started again.</summary>
     public int Restarts { get; init; }
-
-    /// <summary>Its address; null for none, so that nobody calls a pod that only says that it runs.</summary>
-    public string? Address { get; init; }
 }

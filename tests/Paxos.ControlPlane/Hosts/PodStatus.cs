@@ -24,11 +24,6 @@ internal static class PodStatus
                 Condition(pod, "Ready", state.IsReady, reason, state.Message)),
             ["containerStatuses"] = new JsonArray([.. pod["spec"]!["containers"]!.AsArray().Select(one => Container(pod, one!, state))]),
         };
-        if (state.Address is not null)
-        {
-            (status["podIP"], status["podIPs"]) = (state.Address, new JsonArray(new JsonObject { ["ip"] = state.Address }));
-        }
-
         var metadata = new JsonObject { ["resourceVersion"] = (string?)pod["metadata"]!["resourceVersion"] };
         return new JsonObject { ["metadata"] = metadata, ["status"] = status }.ToJsonString();
     }
@@ -53,14 +48,10 @@ internal static class PodStatus
         ["state"] = state switch
         {
             { WaitingReason: { } reason } => Within("waiting", new() { ["reason"] = reason, ["message"] = state.Message }),
-            { Phase: "Failed" } => Terminated(1, "Error"),
-            { Phase: "Succeeded" } => Terminated(0, "Completed"),
+            { Phase: "Succeeded" } => Within("terminated", new() { ["exitCode"] = 0, ["reason"] = "Completed" }),
             _ => Within("running", new() { ["startedAt"] = (string?)pod["status"]?["startTime"] ?? Now }),
         },
     };
-
-    private static JsonObject Terminated(int code, string reason) =>
-        Within("terminated", new() { ["exitCode"] = code, ["reason"] = reason });
 
     private static JsonObject Within(string name, JsonObject value) => new() { [name] = value };
 }

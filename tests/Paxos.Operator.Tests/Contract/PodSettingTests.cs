@@ -53,8 +53,8 @@ public sealed class PodSettingTests
         foreach (var slot in ResourceCase.NodesOf(cluster))
         {
             var container = workloads[slot.Workload].Spec.Template.Spec.Containers[0];
-            var environment = Environment(container, slot);
-            var arguments = container.Args.Select(text => Expanded(text, environment)).ToList();
+            var environment = ContainerEnvironment.Of(container, slot.Pod);
+            var arguments = container.Args.Select(text => ContainerEnvironment.Expand(text, environment)).ToList();
             var settings = environment.Where(pair => pair.Key.StartsWith("PAXOS_", StringComparison.Ordinal)).ToDictionary();
 
             var options = NodeOptionsReader.Read(arguments, settings, out var mistakes);
@@ -164,27 +164,4 @@ public sealed class PodSettingTests
         Assert.Empty(findings.Findings);
         return DesiredObjects.ToYaml(DesiredObjects.Build(bound with { Metadata = bound.Metadata with { Uid = "u" } }));
     }
-
-    private static Dictionary<string, string> Environment(V1Container container, PodIdentity slot)
-    {
-        var environment = new Dictionary<string, string>();
-        // Others come from secrets and the like, and are none of the node's.
-        foreach (var variable in container.Env.Where(one => one.ValueFrom is null or { FieldRef: not null }))
-        {
-            environment[variable.Name] = variable.ValueFrom?.FieldRef.FieldPath switch
-            {
-                null => Expanded(variable.Value, environment),
-                "metadata.name" => slot.Pod,
-                "metadata.namespace" => "prod",
-                "metadata.labels['apps.kubernetes.io/pod-index']" => slot.Pod[(slot.Pod.LastIndexOf('-') + 1)..],
-                var other => throw new InvalidOperationException(other),
-            };
-        }
-
-        return environment;
-    }
-
-    // As a kubelet does: a variable that stands before.
-    private static string Expanded(string text, Dictionary<string, string> environment) =>
-        environment.Aggregate(text, (result, pair) => result.Replace($"$({pair.Key})", pair.Value, StringComparison.Ordinal));
 }

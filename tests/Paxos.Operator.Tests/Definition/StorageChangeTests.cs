@@ -1,12 +1,14 @@
-using Paxos.Operator.Api.Resource;
+using Paxos.ControlPlane;
+using Paxos.ControlPlane.Client;
 using Paxos.Operator.Tests.Api;
 
 namespace Paxos.Operator.Tests.Definition;
 
-/// <summary>A larger size can be reverted while the claim is smaller.</summary>
+/// <summary>The API server lets a larger size be reverted while the claim is smaller.</summary>
+[Trait("Area", "kubernetes")]
 public sealed class StorageChangeTests
 {
-    private const string Size = "storage-grows";
+    private const string Name = "orders";
 
     [Theory]
     [InlineData("20Gi", null, "10Gi", false)]
@@ -15,18 +17,21 @@ public sealed class StorageChangeTests
     [InlineData("20Gi", "10Gi", "9Gi", false)]
     [InlineData("20Gi", "20Gi", "10Gi", false)]
     [InlineData("15Gi", "20Gi", "15Gi", true)]
-    public void A_growth_that_was_refused_can_be_taken_back_to_what_the_claims_have(
+    public async Task A_growth_that_was_refused_can_be_taken_back_to_what_the_claims_have(
         string before, string? claimed, string now, bool isTaken)
     {
-        var acceptors = new ClusterStatus { Acceptors = new AcceptorsStatus { Claimed = claimed } };
+        var api = await (await SharedKubernetes.GetAsync()).CreateNamespaceAsync();
+        await ApplyAsync(before);
+        if (claimed is not null)
+        {
+            await api.MergeAsync(Kind.Cluster, $"{Name}/status", $$"""{"status": {"acceptors": {"claimed": "{{claimed}}"} } }""");
+        }
 
-        var findings = TransitionRules.Check(
-            With(WithAcceptors($"storage: {{size: {before}}}"), acceptors), WithAcceptors($"storage: {{size: {now}}}"));
+        var failure = await Record.ExceptionAsync(() => ApplyAsync(now));
 
-        Assert.Equal(isTaken ? [] : [Size], findings.Select(finding => finding.Rule));
+        Assert.True(
+            isTaken ? failure is null : failure?.Message.Contains("(rule storage-grows)", StringComparison.Ordinal), failure?.Message);
+
+        Task ApplyAsync(string size) => api.ApplyAsync(Kind.Cluster, Name, Samples.With($"acceptors: {{storage: {{size: {size}}}}}"));
     }
-
-    private static PaxosCluster WithAcceptors(string acceptors) => Samples.Valid(Samples.With($"acceptors: {{{acceptors}}}"));
-
-    private static PaxosCluster With(PaxosCluster cluster, ClusterStatus status) => cluster with { Status = status };
 }

@@ -1,8 +1,11 @@
 using System.CommandLine;
 using System.Text.Json.Nodes;
+using k8s;
+using k8s.Models;
 using Microsoft.Extensions.Logging;
 using Paxos.Operator.Api.Resource;
 using Paxos.Operator.Runtime;
+using Paxos.Operator.Tests.Objects;
 
 namespace Paxos.Operator.Tests.Packaging;
 
@@ -29,7 +32,7 @@ public sealed class ChartEnvironmentTests : IDisposable
         Assert.Equal(["prod", "test"], options.Settings.WatchedNamespaces);
         Assert.Equal(HelmChart.Release, options.Settings.LeaseName);
         Assert.Equal(PodUser.Platform, options.Platform.PodUser);
-        Assert.Equal("the-namespace", options.Settings.Namespace);
+        Assert.Equal(ContainerEnvironment.Namespace, options.Settings.Namespace);
         Assert.Equal("the-name", options.Settings.Identity);
         Assert.Equal((LogLevel.Warning, false), (options.LogLevel, options.IsJson));
     }
@@ -120,12 +123,8 @@ public sealed class ChartEnvironmentTests : IDisposable
 
     private static JsonObject Deployment(IEnumerable<JsonObject> objects) => objects.Single(one => (string?)one["kind"] == "Deployment");
 
-    private static Dictionary<string, string> Environment(JsonObject deployment) =>
-        deployment["spec"]!["template"]!["spec"]!["containers"]![0]!["env"]!.AsArray().ToDictionary(
-            variable => (string)variable!["name"]!,
-            variable => (string?)variable!["value"] ?? Field((string)variable["valueFrom"]!["fieldRef"]!["fieldPath"]!));
-
-    private static string Field(string path) => $"the-{path.Split('.')[^1]}";
+    private static Dictionary<string, string> Environment(JsonObject deployment) => ContainerEnvironment.Of(
+        KubernetesJson.Deserialize<V1Deployment>(deployment.ToJsonString()).Spec.Template.Spec.Containers[0], "the-name");
 
     private static RootCommand Command(Func<string, string?> environment) => new OperatorCommand(environment).Create(
         (_, _) => Task.FromResult(0), (_, _, _) => Task.FromResult(0));

@@ -19,14 +19,14 @@ public sealed partial class InstallationTests(WholeKubernetes whole) : IAsyncLif
 
     public Task DisposeAsync() => installation.DisposeAsync().AsTask();
 
+    // These pods only say that they run. tests/packages/kubernetes.sh runs the chart's test on real kubelets.
     [Fact]
-    public async Task The_chart_is_installed_and_tested_its_notes_lead_on_and_the_definition_outlives_it()
+    public async Task The_chart_is_installed_its_notes_lead_on_and_the_definition_outlives_it()
     {
         var notes = await installation.Helm.RunAsync(
             "install", "px", HelmChart.Folder, "--namespace", "apart", "--create-namespace", "--wait");
-        await installation.StartOperatorAsync("apart");
+        await installation.Kubectl.RunAsync("wait", "--for=condition=Established", "--timeout=2m", "crd", "--all");
 
-        Assert.Matches("Phase: +Succeeded", await installation.Helm.RunAsync("test", "px", "--namespace", "apart"));
         foreach (Match command in Command().Matches(notes))
         {
             var tool = command.Groups["tool"].Value == "helm" ? installation.Helm : installation.Kubectl;

@@ -1,4 +1,3 @@
-using System.Text.Json.Nodes;
 using k8s;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
@@ -7,7 +6,6 @@ using Paxos.ControlPlane.Client;
 using Paxos.ControlPlane.Faults;
 using Paxos.Operator.Clusters;
 using Paxos.Operator.Runtime;
-using Paxos.Operator.Runtime.Client;
 using Paxos.Operator.Runtime.Hosting;
 
 namespace Paxos.Operator.Tests.Packaging;
@@ -35,7 +33,6 @@ internal sealed class InstalledOperator : IAsyncDisposable
     public static async Task<InstalledOperator> CreateAsync(WholeKubernetes whole)
     {
         var made = new InstalledOperator(whole.Kubernetes);
-        whole.Pods.RunCommand = made.CheckAsync;
         await whole.Kubernetes.WriteKubeconfigAsync(Path.Combine(made.Home, "kubeconfig"));
         return made;
     }
@@ -91,35 +88,5 @@ internal sealed class InstalledOperator : IAsyncDisposable
         }
 
         await kubernetes.Api.UntilAsync(Kind.Definition, definitions => definitions.Count == 0);
-    }
-
-    // The command of a pod that is to end: its own arguments and environment, and the service that it names leads to the operator here.
-    private async Task<int> CheckAsync(JsonObject pod)
-    {
-        var container = pod["spec"]!["containers"]![0]!;
-        var variables = (container["env"] as JsonArray ?? [])
-            .ToDictionary(one => (string)one!["name"]!, one => (string?)one!["value"]);
-        var command = new OperatorCommand(name => variables.GetValueOrDefault(name)).Create(
-            (_, _) => throw new InvalidOperationException("The check's pod is another operator."),
-            async (options, address, cancellationToken) =>
-            {
-                using var web = new HttpClient();
-                var check = new InstallationCheck(
-                    host!.Services.GetRequiredService<KubernetesClient>(), web, options.Settings, TimeProvider.System);
-                var behind = await BehindAsync(address, kubernetes.Api.In(pod.Namespace));
-                return await check.RunAsync(behind, TextWriter.Null, cancellationToken) ? 0 : 1;
-            });
-        return await command.Parse([.. container["args"]!.AsArray().Select(argument => (string)argument!)]).InvokeAsync();
-    }
-
-    private async Task<Uri> BehindAsync(Uri address, ApiClient api)
-    {
-        var service = (await api.GetAsync(Kind.Service, address.Host))["spec"]!;
-        var pod = (await api.ListAsync(Kind.Pod)).First(candidate => service["selector"]!.AsObject()
-            .All(label => (string?)candidate["metadata"]!["labels"]![label.Key] == (string?)label.Value));
-        var port = service["ports"]!.AsArray().Single(one => (int)one!["port"]! == address.Port)!;
-        Assert.Contains(
-            pod["spec"]!["containers"]![0]!["ports"]!.AsArray(), one => (string?)one!["name"] == (string?)port["targetPort"]);
-        return host!.Services.GetRequiredService<HealthServer>().Address!;
     }
 }

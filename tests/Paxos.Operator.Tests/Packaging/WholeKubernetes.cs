@@ -14,12 +14,10 @@ public sealed class WholeKubernetes : IAsyncLifetime, ICollectionFixture<WholeKu
 
     internal LocalKubernetes Kubernetes { get; private set; } = null!;
 
-    internal OperatorPods Pods { get; } = new();
-
     public async Task InitializeAsync()
     {
         Kubernetes = await LocalKubernetes.StartAsync(definitions: []);
-        kubelet = await Kubelet.StartAsync(Kubernetes.Api, Pods);
+        kubelet = await Kubelet.StartAsync(Kubernetes.Api, new StagedPods());
     }
 
     public async Task DisposeAsync()

@@ -96,8 +96,8 @@ public sealed class ConditionTests
     public void A_claim_is_always_applied_with_the_class_that_it_has()
     {
         var simulation = SimulatedClusters.Changeable();
-        simulation.Change("PersistentVolumeClaim/paxos-acceptor1-g1", null, claim => claim["spec"]!["storageClassName"] = "local");
-        simulation.Change("PersistentVolumeClaim/paxos-acceptor1-g1", "kubectl", claim => claim["metadata"]!["labels"]!.AsObject()
+        simulation.Change("PersistentVolumeClaim/paxos-acceptor1-g1", claim => claim["spec"]!["storageClassName"] = "local");
+        simulation.Change("PersistentVolumeClaim/paxos-acceptor1-g1", claim => claim["metadata"]!["labels"]!.AsObject()
             .Remove("paxos.dev/cluster-id"));
 
         var applied = Assert.IsType<ApplyObject>(Assert.Single(simulation.Plan().Actions));

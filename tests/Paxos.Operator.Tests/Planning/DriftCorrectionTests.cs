@@ -14,14 +14,14 @@ public sealed class DriftCorrectionTests
     {
         { Workload, $"{Pod}.containers.0.env", """{"name": "HTTP_PROXY", "value": "http://proxy.example"}""" },
         { Workload, $"{Pod}.containers.0.ports", """{"containerPort": 9999, "protocol": "TCP"}""" },
-        { Workload, $"{Pod}.containers.0.volumeMounts", """{"name": "ca", "mountPath": "/ca"}""" },
+        { Workload, $"{Pod}.containers.0.volumeMounts", """{"mountPath": "/scratch", "name": "tmp"}""" },
         { Workload, $"{Pod}.containers", """{"name": "istio-proxy", "image": "istio/proxyv2"}""" },
         { Workload, $"{Pod}.initContainers", """{"name": "istio-init", "image": "istio/proxyv2"}""" },
         { Workload, $"{Pod}.volumes", """{"name": "ca", "configMap": {"name": "ca"}}""" },
         { Workload, $"{Pod}.tolerations", """{"key": "gpu", "operator": "Exists"}""" },
         { Workload, $"{Pod}.imagePullSecrets", """{"name": "mirror"}""" },
         { Workload, $"{Pod}.topologySpreadConstraints",
-            """{"maxSkew": 1, "topologyKey": "example.com/rack", "whenUnsatisfiable": "ScheduleAnyway"}""" },
+            """{"topologyKey": "example.com/rack", "maxSkew": 1, "whenUnsatisfiable": "ScheduleAnyway"}""" },
         { "StatefulSet/paxos-acceptor2", $"{Pod}.containers.0.env", """{"name": "TZ", "value": "Europe/Berlin"}""" },
         { "StatefulSet/paxos-learner", $"{Pod}.nodeSelector", """{"example.com/pool": "spot"}""" },
         { "StatefulSet/paxos-proposer", "spec.template.metadata.annotations", """{"sidecar.istio.io/status": "injected"}""" },
@@ -52,74 +52,77 @@ public sealed class DriftCorrectionTests
 
     [Theory]
     [MemberData(nameof(Additions))]
-    [Trait("Area", "slow")]
-    public void What_others_add_is_left(string what, string place, string added)
+    [Trait("Area", "kubernetes")]
+    public async Task What_others_add_is_left(string what, string place, string added)
     {
-        var mutated = SimulatedClusters.Settled();
-        mutated.Change(what, null, value => Add(value, place, JsonNode.Parse(added)!));
-        Assert.True(mutated.Plan().IsSettled);
+        foreach (var who in new[] { null, "kubectl-edit" })
+        {
+            var served = await ServedCluster.StartAsync();
 
-        var simulation = SimulatedClusters.Settled();
-        simulation.Change(what, "kubectl-edit", value => Add(value, place, JsonNode.Parse(added)!));
-        Assert.Empty(simulation.Plan().Actions);
-        Assert.True(simulation.Plan().IsSettled);
+            await served.ChangeAsync(what, who, value => Add(value, place, JsonNode.Parse(added)!));
+
+            Assert.Empty(served.World.Plan().Actions);
+            Assert.True(served.World.Plan().IsSettled);
+        }
     }
 
     [Theory]
     [MemberData(nameof(AdditionsBeforeUpgrade))]
-    public void What_others_add_outlasts_an_upgrade(string what, string place, string added)
+    [Trait("Area", "kubernetes")]
+    public async Task What_others_add_outlasts_an_upgrade(string what, string place, string added)
     {
-        var simulation = SimulatedClusters.Settled();
-        simulation.Change(what, "kubectl-edit", value => Add(value, place, JsonNode.Parse(added)!));
+        var served = await ServedCluster.StartAsync();
+        await served.ChangeAsync(what, "kubectl-edit", value => Add(value, place, JsonNode.Parse(added)!));
 
-        simulation.Edit(spec => spec with { Version = "0.2.0" });
-        simulation.Run(passes: 60);
+        served.World.Edit(spec => spec with { Version = "0.2.0" });
+        for (var pass = 0; pass < 60 && !served.World.Plan().IsSettled; pass++)
+        {
+            await served.PassAsync(TimeSpan.FromSeconds(11));
+        }
 
-        Assert.Equal("Ready", simulation.Status().Phase);
-        Assert.All(simulation.Pods.Values, pod => Assert.Equal("0.2.0", pod.Version));
-        Assert.Contains(added.Split('"')[1], Text(simulation, what), StringComparison.Ordinal);
+        Assert.Equal("Ready", served.World.Status().Phase);
+        Assert.All(served.World.Pods.Values, pod => Assert.Equal("0.2.0", pod.Version));
+        var firstField = JsonNode.Parse(added)!.ToJsonString().Trim('{', '}').Split(',')[0];
+        Assert.Contains(firstField, await served.ReadAsync(what), StringComparison.Ordinal);
     }
 
     [Theory]
     [MemberData(nameof(Values))]
-    [Trait("Area", "slow")]
-    public void A_value_of_ours_that_somebody_changed_is_put_right_once(string what, string place, string theirs)
+    [Trait("Area", "kubernetes")]
+    public async Task A_value_of_ours_that_somebody_changed_is_put_right_once(string what, string place, string theirs)
     {
-        var simulation = SimulatedClusters.Settled();
-        var ours = Text(simulation, what);
+        var served = await ServedCluster.StartAsync();
+        var ours = await served.ReadAsync(what);
 
-        simulation.Change(what, "kubectl-edit", value => Set(value, place, JsonNode.Parse(theirs)!));
-        Assert.NotEqual(ours, Text(simulation, what));
-        var plan = simulation.Plan();
+        await served.ChangeAsync(what, "kubectl-edit", value => Set(value, place, JsonNode.Parse(theirs)!));
+        Assert.NotEqual(ours, await served.ReadAsync(what));
+        var plan = await served.PassAsync(TimeSpan.Zero);
 
         Assert.Equal(what, Assert.Single(plan.Actions).Subject);
-        simulation.Execute(plan);
-        Assert.True(simulation.Plan().IsSettled);
-        Assert.True(JsonNode.DeepEquals(JsonNode.Parse(ours), JsonNode.Parse(Text(simulation, what))), Text(simulation, what));
+        Assert.True(served.World.Plan().IsSettled);
+        Assert.Equal(ours, await served.ReadAsync(what));
     }
 
     [Theory]
     [InlineData("kyverno", "\"kyverno\" set it")]
     [LongInlineData(null, "a webhook changes it")]
     [Trait("Area", "kubernetes")]
-    public void A_manager_that_reverts_a_field_each_time_is_named_and_repairs_become_rare(string? who, string named)
+    public async Task A_manager_that_reverts_a_field_each_time_is_named_and_repairs_become_rare(string? who, string named)
     {
-        var simulation = SimulatedClusters.Settled();
+        var served = await ServedCluster.StartAsync();
+        var simulation = served.World;
         var applied = 0;
         simulation.Edit(spec => spec with { Version = "0.2.0" });
-        for (var end = simulation.Now + TimeSpan.FromHours(3); simulation.Now < end; simulation.Now += TimeSpan.FromMinutes(1))
+        for (var end = simulation.Now + TimeSpan.FromHours(3); simulation.Now < end;)
         {
-            simulation.Change(Workload, who, value => Set(value, $"{Pod}.containers.0.imagePullPolicy", JsonValue.Create("Always")));
-            var plan = simulation.Plan();
+            await served.ChangeAsync(Workload, who, Revert);
+            var plan = await served.PassAsync(TimeSpan.FromMinutes(1));
             applied += plan.Actions.OfType<ApplyObject>().Count(apply => apply.Subject == Workload);
-            simulation.Execute(plan);
-            simulation.MakePods();
-            simulation.StartPods();
         }
 
         Assert.InRange(applied, 5, 16);
         Assert.All(simulation.Pods.Values, pod => Assert.Equal("0.2.0", pod.Version));
-        simulation.Change(Workload, who, value => Set(value, $"{Pod}.containers.0.imagePullPolicy", JsonValue.Create("Always")));
+        await served.ChangeAsync(Workload, who, Revert);
         var status = simulation.Status();
         Assert.Equal("Ready", status.Phase);
         var advice = status.Conditions.Single(condition => condition.Type == "Advice");
@@ -127,6 +130,8 @@ public sealed class DriftCorrectionTests
         Assert.Contains(named, advice.Message, StringComparison.Ordinal);
         Assert.Contains("spec.template.spec.containers[node].imagePullPolicy of StatefulSet/paxos-client", advice.Message,
             StringComparison.Ordinal);
+
+        static void Revert(JsonNode value) => Set(value, $"{Pod}.containers.0.imagePullPolicy", JsonValue.Create("Always"));
     }
 
     [Fact]
@@ -135,7 +140,7 @@ public sealed class DriftCorrectionTests
         var simulation = SimulatedClusters.Settled();
         for (var pass = 0; pass < 20; pass++)
         {
-            simulation.Change(Workload, "kyverno", value => Set(value, "spec.replicas", JsonValue.Create(5)));
+            simulation.Change(Workload, value => Set(value, "spec.replicas", JsonValue.Create(5)));
             simulation.Execute(simulation.Plan());
             simulation.Now += TimeSpan.FromMinutes(1);
         }
@@ -143,14 +148,6 @@ public sealed class DriftCorrectionTests
         simulation.Edit(spec => spec with { Clients = spec.Clients with { Replicas = 3 } });
 
         Assert.Contains(simulation.Plan().Actions, action => action.Subject == Workload);
-    }
-
-    private static string Text(SimulatedCluster simulation, string what)
-    {
-        var value = JsonNode.Parse(k8s.KubernetesJson.Serialize(
-            simulation.Objects.Single(one => $"{one.Kind}/{one.Metadata.Name}" == what)))!.AsObject();
-        value["metadata"]!.AsObject().Remove("managedFields");
-        return value.ToJsonString();
     }
 
     private static void Add(JsonNode value, string place, JsonNode added)

@@ -1,3 +1,4 @@
+using System.Text.Json.Nodes;
 using k8s.Models;
 using Paxos.Operator.Api.Resource;
 using Paxos.Operator.Planning.Actions;
@@ -102,8 +103,12 @@ public sealed class NoHarmTests
     {
         var world = SimulatedClusters.Settled(NodeLayout.Combined);
 
-        world.Change(
-            "PersistentVolumeClaim/paxos-acceptor1-g1", "kubectl", claim => claim["spec"]!["resources"]!["requests"]!["storage"] = "2Ti");
+        world.Change("PersistentVolumeClaim/paxos-acceptor1-g1", claim =>
+        {
+            claim["spec"]!["resources"]!["requests"]!["storage"] = "2Ti";
+            claim["metadata"]!["managedFields"] = JsonNode.Parse(
+                """[{"manager": "kubectl", "fieldsV1": {"f:spec": {"f:resources": {"f:requests": {"f:storage": {}}}}}}]""");
+        });
 
         Assert.Empty(world.Plan().Actions);
     }

@@ -81,7 +81,6 @@ public sealed class RestartTests
 
     private static void Roll(SimulatedCluster simulation, string workload, DateTimeOffset at) => simulation.Change(
         workload,
-        "kubectl-rollout",
         value => value["spec"]!["template"]!["metadata"]!["annotations"]![Rollout] = JsonValue.Create(RestartRequests.Format(at)));
 
     private static List<string> Restarted(SimulatedCluster simulation)

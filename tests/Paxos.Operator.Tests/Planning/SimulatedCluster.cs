@@ -24,6 +24,7 @@ internal sealed class SimulatedCluster
     private readonly Dictionary<(Type, string), IKubernetesObject<V1ObjectMeta>> objects = [];
     private readonly SortedDictionary<string, Repair> repairs = new(StringComparer.Ordinal);
     private readonly Dictionary<string, string> disks = [];
+    private readonly SimulatedWrites writes = new();
     private int uids;
     private SimulatedAcceptors? acceptors;
 
@@ -237,7 +238,7 @@ internal sealed class SimulatedCluster
     {
         var key = (made.GetType(), made.Metadata.Name);
         var known = objects.GetValueOrDefault(key);
-        var copy = OwnedObject.Applied(made, known);
+        var copy = writes.Apply(made, known);
         copy.Metadata.Uid = known?.Metadata.Uid ?? NewUid();
         copy.Metadata.CreationTimestamp = known?.Metadata.CreationTimestamp ?? Now.UtcDateTime;
         objects[key] = copy switch
@@ -248,14 +249,12 @@ internal sealed class SimulatedCluster
         };
     }
 
-    /// <summary>Changes an object as another manager.</summary>
+    /// <summary>Changes an object as somebody other than the operator.</summary>
     /// <param name="what">Kind and name.</param>
-    /// <param name="who">The field manager; null for a webhook, whose changes have no owner.</param>
-    /// <param name="change">The change.</param>
-    public void Change(string what, string? who, Action<JsonNode> change)
+    public void Change(string what, Action<JsonNode> change)
     {
         var (key, present) = objects.Single(pair => Repair.SubjectOf(pair.Value) == what);
-        objects[key] = OwnedObject.Changed(present, who, change);
+        objects[key] = SimulatedWrites.Change(present, change);
     }
 
     /// <summary>Takes an object away.</summary>

@@ -79,7 +79,7 @@ internal static class SimulatedClusters
     };
 
     public static void AskToMove(this SimulatedCluster simulation, string claim) => simulation.Change(
-        $"PersistentVolumeClaim/{claim}", "kubectl-annotate", present => present["metadata"]!["annotations"]!["paxos.dev/move"] = "true");
+        $"PersistentVolumeClaim/{claim}", present => present["metadata"]!["annotations"]!["paxos.dev/move"] = "true");
 
     /// <summary>Deletes an acceptor's claim and its pod.</summary>
     public static void LoseClaim(this SimulatedCluster simulation, string node)

@@ -1,20 +1,20 @@
 using System.Text;
 using System.Text.Json.Nodes;
-using System.Text.RegularExpressions;
 using k8s;
 using k8s.Models;
 using Paxos.ControlPlane;
 using Paxos.ControlPlane.Client;
 using Paxos.Operator.Api.Certificates;
 using Paxos.Operator.Planning.Objects;
+using Paxos.Operator.Tests.Objects;
 using Paxos.Operator.Tests.Planning;
 
 namespace Paxos.Operator.Tests.Strangers;
 
 /// <summary>The hosts of deployments on Kubernetes: what a kubelet makes of their pods and Secrets.</summary>
-internal static partial class Pods
+internal static class Pods
 {
-    private const string Namespace = "prod";
+    private const string Namespace = ContainerEnvironment.Namespace;
 
     // The operator serves its port while it waits for this.
     private const string Kubeconfig = """
@@ -82,20 +82,7 @@ internal static partial class Pods
     private static HostSetup Of(string name, V1PodSpec pod, List<V1Secret> secrets)
     {
         var container = Assert.Single(pod.Containers);
-        var variables = new Dictionary<string, string>();
-        foreach (var variable in container.Env ?? [])
-        {
-            variables[variable.Name] = variable.ValueFrom switch
-            {
-                null => Expand(variable.Value),
-                { FieldRef.FieldPath: "metadata.name" } => name,
-                { FieldRef.FieldPath: "metadata.namespace" } => Namespace,
-                { FieldRef.FieldPath: "metadata.labels['apps.kubernetes.io/pod-index']" } => name.Split('-')[^1],
-                { SecretKeyRef: { } source } => Read(source.Name).GetValueOrDefault(source.Key, ""),
-                _ => throw new InvalidOperationException($"The source of {variable.Name} in {name} is unknown to this test."),
-            };
-        }
-
+        var variables = ContainerEnvironment.Of(container, name, source => Read(source.Name).GetValueOrDefault(source.Key, ""));
         var files = from mount in container.VolumeMounts ?? []
                     join volume in pod.Volumes on mount.Name equals volume.Name
                     from source in volume.Projected?.Sources.Select(one => one.Secret)
@@ -106,9 +93,8 @@ internal static partial class Pods
 
         // Each image's entry point has the image's name.
         var program = container.Command ?? [container.Image.Split(':')[0].Split('/')[^1]];
-        return new(name, [.. program.Concat(container.Args ?? []).Select(Expand)]) { Variables = variables, Files = files.ToDictionary() };
-
-        string Expand(string text) => Reference().Replace(text, match => variables.GetValueOrDefault(match.Groups[1].Value, match.Value));
+        var command = program.Concat(container.Args ?? []).Select(word => ContainerEnvironment.Expand(word, variables));
+        return new(name, [.. command]) { Variables = variables, Files = files.ToDictionary() };
 
         // The owner's own Secrets, such as a bucket's login, are missing. A node that needs one fails to start.
         Dictionary<string, string> Read(string secret) => secrets.Find(one => one.Name() == secret)?.Data
@@ -128,7 +114,4 @@ internal static partial class Pods
 
         string[] Texts(string field) => [.. request[field]?.AsArray().GetValues<string>() ?? []];
     }
-
-    [GeneratedRegex(@"\$\((\w+)\)")]
-    private static partial Regex Reference();
 }
