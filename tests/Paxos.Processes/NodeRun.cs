@@ -9,40 +9,23 @@ namespace Paxos.Processes;
 internal sealed record NodeRun(int ExitCode, string Output, string Error)
 {
     /// <summary>Starts a node without the tests' variables, such as PAXOS_LONG_TESTS, which it would reject as unknown.</summary>
-    public static Process Start(ProcessStartInfo start)
+    public static Process Start(ProcessStartInfo start) => Process.Start(WithoutTestVariables(start))!;
+
+    /// <summary>Runs the program until it ends.</summary>
+    /// <exception cref="TimeoutException">It did not in time, and was killed.</exception>
+    public static async Task<NodeRun> ToEndAsync(string binary, params string[] arguments)
+    {
+        var run = await ProgramRun.ToEndAsync(WithoutTestVariables(new ProcessStartInfo(binary, arguments)));
+        return new NodeRun(run.ExitCode, run.Output + run.Error, run.Error);
+    }
+
+    private static ProcessStartInfo WithoutTestVariables(ProcessStartInfo start)
     {
         foreach (var name in start.Environment.Keys.Where(name => name.StartsWith("PAXOS_", StringComparison.Ordinal)).ToArray())
         {
             start.Environment.Remove(name);
         }
 
-        return Process.Start(start)!;
-    }
-
-    /// <summary>Runs the program until it ends.</summary>
-    /// <exception cref="TimeoutException">It did not in time, and was killed.</exception>
-    public static async Task<NodeRun> ToEndAsync(string binary, params string[] arguments)
-    {
-        using var process = Start(new ProcessStartInfo(binary, arguments)
-        {
-            RedirectStandardOutput = true,
-            RedirectStandardError = true,
-        });
-        using var limit = new CancellationTokenSource(ProcessCluster.Timeout);
-        var output = process.StandardOutput.ReadToEndAsync(CancellationToken.None);
-        var error = process.StandardError.ReadToEndAsync(CancellationToken.None);
-        try
-        {
-            await process.WaitForExitAsync(limit.Token);
-        }
-        catch (OperationCanceledException)
-        {
-            process.Kill();
-            throw new TimeoutException(
-                $"{string.Join(' ', arguments)} goes on after {ProcessCluster.Timeout.TotalSeconds} s.\n"
-                + $"{await output}{await error}");
-        }
-
-        return new NodeRun(process.ExitCode, await output + await error, await error);
+        return start;
     }
 }

@@ -85,13 +85,8 @@ public sealed class RunScriptTests : IDisposable
     private static async Task<(int ExitCode, string Error)> RunAsync(ProcessStartInfo start)
     {
         start.WorkingDirectory = Repository.Root;
-        start.RedirectStandardError = true;
-        start.RedirectStandardOutput = true;
-        using var process = Process.Start(start)!;
-        var output = process.StandardOutput.ReadToEndAsync();
-        var error = await process.StandardError.ReadToEndAsync();
-        await process.WaitForExitAsync();
-        Assert.Empty(await output);
-        return (process.ExitCode, error);
+        var run = await ProgramRun.ToEndAsync(start);
+        Assert.Empty(run.Output);
+        return (run.ExitCode, run.Error);
     }
 }

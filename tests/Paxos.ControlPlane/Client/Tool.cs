@@ -20,33 +20,12 @@ internal sealed class Tool
     /// <param name="arguments">Its arguments.</param>
     public async Task<(int Code, string Text)> TryAsync(string? input, params string[] arguments)
     {
-        var start = new ProcessStartInfo(_program, arguments)
-        {
-            RedirectStandardInput = true,
-            RedirectStandardOutput = true,
-            RedirectStandardError = true,
-        };
+        var start = new ProcessStartInfo(_program, arguments);
         start.Environment["HOME"] = _home;
         start.Environment["PATH"] = $"{_home}{Path.PathSeparator}{Environment.GetEnvironmentVariable("PATH")}";
         start.Environment["KUBECONFIG"] = Path.Combine(_home, "kubeconfig");
-        using var process = Process.Start(start)!;
-        await process.StandardInput.WriteAsync(input);
-        process.StandardInput.Close();
-        using var timeout = new CancellationTokenSource(TimeLimits.Kubernetes);
-        try
-        {
-            var texts = await Task.WhenAll(
-                process.StandardOutput.ReadToEndAsync(timeout.Token), process.StandardError.ReadToEndAsync(timeout.Token));
-            await process.WaitForExitAsync(timeout.Token);
-            return (process.ExitCode, texts[0] + texts[1]);
-        }
-        finally
-        {
-            if (!process.HasExited)
-            {
-                process.Kill();
-            }
-        }
+        var run = await ProgramRun.ToEndAsync(start, input, TimeLimits.Kubernetes);
+        return (run.ExitCode, run.Output + run.Error);
     }
 
     /// <summary>Runs it; it must succeed.</summary>

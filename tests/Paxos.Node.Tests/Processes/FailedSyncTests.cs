@@ -42,12 +42,7 @@ public sealed class FailedSyncTests
     private static async Task<(int ExitCode, string Error)> RunWithFailingSyncsAsync(string command)
     {
         string[] strace = ["-f", "-qq", "-o", "/dev/null", "--seccomp-bpf", "-e", "trace=fsync", "-e", "inject=fsync:error=EIO"];
-        using var process = Process.Start(new ProcessStartInfo("strace", [.. strace, ProgramTests.Paxosctl, .. command.Split(' ')])
-        {
-            RedirectStandardError = true,
-        })!;
-        var error = await process.StandardError.ReadToEndAsync();
-        await process.WaitForExitAsync();
-        return (process.ExitCode, error);
+        var run = await ProgramRun.ToEndAsync(new ProcessStartInfo("strace", [.. strace, ProgramTests.Paxosctl, .. command.Split(' ')]));
+        return (run.ExitCode, run.Error);
     }
 }

@@ -20,30 +20,14 @@ internal static class Shell
     /// <returns>Its exit code, 127 if there is no such command, 124 if it did not end in time; and its output.</returns>
     public static async Task<(int ExitCode, string Output)> TryAsync(string command, params string[] arguments)
     {
-        var start = new ProcessStartInfo(command, arguments)
-        {
-            RedirectStandardInput = true,
-            RedirectStandardOutput = true,
-            RedirectStandardError = true,
-        };
         try
         {
-            using var process = Process.Start(start)!;
-            process.StandardInput.Close();
-            var output = process.StandardOutput.ReadToEndAsync();
-            var error = process.StandardError.ReadToEndAsync();
-            using var limit = new CancellationTokenSource(TimeLimits.Process);
-            try
-            {
-                await process.WaitForExitAsync(limit.Token);
-            }
-            catch (OperationCanceledException)
-            {
-                process.Kill();
-                return (124, $"has not ended within {TimeLimits.Process.TotalSeconds} s");
-            }
-
-            return (process.ExitCode, (await output + await error).Trim());
+            var run = await ProgramRun.ToEndAsync(new ProcessStartInfo(command, arguments));
+            return (run.ExitCode, (run.Output + run.Error).Trim());
+        }
+        catch (TimeoutException failure)
+        {
+            return (124, failure.Message);
         }
         catch (Win32Exception failure)
         {
