@@ -78,8 +78,7 @@ internal sealed class FeederHost(
     private void UpdateFromGossip()
     {
         var capacity = writes.Capacity;
-        var mayRaiseVersion = status.Last.VersionBlockers is [];
-        feeder.Use(it => (it.Capacity, it.MayRaiseVersion) = (capacity, mayRaiseVersion));
+        feeder.Use(it => it.Capacity = capacity);
     }
 
     // A node without callers must know of users before it loses its learners, or it would then show its status and log to anybody.

@@ -7,7 +7,6 @@ using Paxos.Node.ClientApi.Users;
 using Paxos.Node.Protos;
 using Paxos.Node.Replication.Source;
 using Paxos.Node.Settings;
-using Paxos.Node.Telemetry;
 using Paxos.Protocol.Encoding;
 using Paxos.Protocol.Messages;
 using Paxos.Protocol.Replicating;
@@ -19,8 +18,7 @@ namespace Paxos.Node.Replication;
 
 /// <summary>Serves <c>paxosctl replica</c>, and this cluster's replicas. <see cref="ReplicaPlans"/> decides.</summary>
 internal sealed class ReplicaService(
-    SharedFeeder feeder, SourceClient source, EtcdStore store, MemberAttributes members, INodeStatusSource status, NodeOptions options)
-    : Replica.ReplicaBase
+    SharedFeeder feeder, SourceClient source, EtcdStore store, MemberAttributes members, NodeOptions options) : Replica.ReplicaBase
 {
     private static readonly TimeSpan SilencePollInterval = TimeSpan.FromMilliseconds(250);
 
@@ -138,23 +136,17 @@ internal sealed class ReplicaService(
         var root = new AuthorizeOperation(Right.Root);
         store.Cast<OperationResult>(await store.AuthorizeAsync(
             Credentials.Of(context), root, RequestKind.LinearizableRead, store.DeadlineOf(context), context.CancellationToken));
-        var operation = Decode(request.Payload);
-        var response = await RunAsync(MayRun(operation) ? operation : new ReadReplicaState(), Credentials.Of(context), context);
+        var response = await RunAsync(Decode(request.Payload), Credentials.Of(context), context);
         if (response is not ReplicaResult own)
         {
             return Encode(response);
         }
 
         var shown = feeder.Use(it => it.Present(own, urls: ""));
-        var message = Encode(own with { State = shown.Replica, Version = request.ReadsFields ? own.Version : ClusterVersion.Initial });
+        var message = Encode(own with { State = shown.Replica });
         message.Learners.AddRange(shown.Learners);
         message.IsDetached = shown.IsDetached;
         return message;
-
-        // Only this cluster knows whether its members allow a new cluster version.
-        bool MayRun(Operation operation) => operation is not ReplicaOperation { Version: var version }
-            || version <= feeder.Use(it => it.Known?.Version ?? ClusterVersion.Initial)
-            || status.Current.VersionBlockers is [];
 
         ReplicaMessage Encode(OperationResult result) =>
             new() { Payload = ByteString.CopyFrom(OperationResultCodec.Encode(result).Span), ClusterId = store.Cluster.Id };
@@ -182,7 +174,7 @@ internal sealed class ReplicaService(
         var wanted = ReplicaRequests.ToPromotion(request);
         var known = await ReadAsync(context);
         var evidence = await Inquire(known).GatherEvidenceAsync(known.State);
-        return (known, AtVersion(PromotionPlans.Promote(known, wanted, evidence), known));
+        return (known, PromotionPlans.Promote(known, wanted, evidence));
     }
 
     private async Task<ReplicaInfo> FenceAsync(FenceRequest request, bool promotes, ServerCallContext context)
@@ -191,7 +183,7 @@ internal sealed class ReplicaService(
         var ownUrls = await FindOwnUrlsAsync(request.ClientUrls);
         var fence = new RequestFence(ownUrls) { Options = ReplicaRequests.ToOptions(request, promotes) };
         var probe = await Inquire(known).ProbeAsync(MemberChecks.Timeout);
-        var plan = AtVersion(ReplicaPlans.Fence(known, feeder.Use(it => it.Health), probe, fence), known);
+        var plan = ReplicaPlans.Fence(known, feeder.Use(it => it.Health), probe, fence);
 
         // The feeder rehearses a real fence.
         return await (request.DryRun && plan.Command is not null
@@ -215,8 +207,6 @@ internal sealed class ReplicaService(
         };
         return info;
     }
-
-    private ReplicaPlan AtVersion(ReplicaPlan plan, ReplicaResult known) => plan.AtVersion(known.Version, status.Current.VersionBlockers);
 
     private SourceInquiry Inquire(ReplicaResult known) => new(feeder, source, TargetOf(known));
 

@@ -29,5 +29,4 @@ internal sealed record MemoryStatus(long LimitBytes, MemorySource Source, long H
 }
 
 /// <summary>The largest store that fits into a learner's memory.</summary>
-/// <param name="IsDisk">Always false; kept for compatibility of the status JSON.</param>
-internal sealed record LearnerMemory(string Learner, long Bytes, MemorySource Source, bool IsDisk = false);
+internal sealed record LearnerMemory(string Learner, long Bytes, MemorySource Source);

@@ -73,10 +73,6 @@ internal sealed record NodeStatus
     /// <summary>The oldest program that may take part in the cluster, such as <c>0.8</c>; null while the node does not know it.</summary>
     public string? ClusterVersion { get; init; }
 
-    /// <summary>The members that keep the cluster version from rising to the newest.</summary>
-    [JsonIgnore]
-    public IReadOnlyList<VersionBlocker> VersionBlockers { get; init; } = [];
-
     /// <summary>16 hexadecimal digits; zeros while the cluster is unknown.</summary>
     public required string ClusterId { get; init; }
 

@@ -6,17 +6,17 @@ namespace Paxos.Protocol.Encoding;
 /// </summary>
 internal readonly record struct ClusterVersion(byte Major, byte Minor) : IComparable<ClusterVersion>
 {
-    /// <summary>The version of a cluster that never raised it. No format records it.</summary>
+    /// <summary>The version of a log before its first raise, and of data from before 0.8.0. No format records it.</summary>
     public static ClusterVersion Initial { get; } = new(0, 7);
 
-    /// <summary>The replica's state and a member's health have <see cref="Encoding.NumberedFields"/>.</summary>
+    /// <summary>The replica's state and operations have <see cref="Encoding.NumberedFields"/>.</summary>
     public static ClusterVersion NumberedFields { get; } = new(0, 8);
 
-    /// <summary>Batches are hashed with XXH3.</summary>
-    public static ClusterVersion XxHashBatches { get; } = new(0, 8);
+    /// <summary>The oldest program that works beside this one. Its formats are written whatever the cluster version is.</summary>
+    public static ClusterVersion Previous { get; } = new(0, 8);
 
-    /// <summary>The newest that this program knows.</summary>
-    public static ClusterVersion Newest => NumberedFields;
+    /// <summary>The version of this program.</summary>
+    public static ClusterVersion Newest { get; } = new(0, 9);
 
     public static bool operator <(ClusterVersion left, ClusterVersion right) => left.CompareTo(right) < 0;
 
@@ -25,8 +25,6 @@ internal readonly record struct ClusterVersion(byte Major, byte Minor) : ICompar
     public static bool operator <=(ClusterVersion left, ClusterVersion right) => left.CompareTo(right) <= 0;
 
     public static bool operator >=(ClusterVersion left, ClusterVersion right) => left.CompareTo(right) >= 0;
-
-    public static ClusterVersion Max(ClusterVersion one, ClusterVersion other) => one > other ? one : other;
 
     /// <summary>The newest that a program such as <c>0.8.1-rc.1</c> knows; null if the text is no version.</summary>
     public static ClusterVersion? OfProgram(string text) =>

@@ -13,11 +13,7 @@ public static class GossipCodec
     /// <summary>Appends <paramref name="message"/>.</summary>
     public static ByteWriter Write(ByteWriter writer, GossipMessage message)
     {
-        if (message.HasFields)
-        {
-            writer.Kind(GossipKind.WithFields).Field(1, message.ClusterVersion?.Write(new(capacity: 2)).Finish()).EndFields();
-        }
-
+        writer.Kind(GossipKind.WithFields).Field(1, message.ClusterVersion?.Write(new(capacity: 2)).Finish()).EndFields();
         return message switch
         {
             Ping it => writer.Kind(GossipKind.Ping).Fixed64(it.Sequence).Members(it, it.Rumours),
@@ -37,13 +33,13 @@ public static class GossipCodec
         var kind = (GossipKind)reader.Byte();
         if (kind != GossipKind.WithFields)
         {
+            // Version 0.8 greets a node in this form until it knows that node's program.
             return Read(kind, ref reader, hasFields: false);
         }
 
         var version = new ByteReader(NumberedFields.Read(ref reader).Bytes(1));
         return Read((GossipKind)reader.Byte(), ref reader, hasFields: true) with
         {
-            HasFields = true,
             ClusterVersion = version.Remaining > 0 ? ClusterVersion.Read(ref version) : null,
         };
     }
@@ -66,8 +62,8 @@ public static class GossipCodec
     }
 
     private static ByteWriter Members(this ByteWriter writer, GossipMessage message, IReadOnlyList<Rumour> rumours) => writer
-        .Member(message.Sender, message.HasFields)
-        .List(rumours, (writer, rumour) => writer.Member(rumour.Member, message.HasFields).Text(rumour.Accuser));
+        .Member(message.Sender)
+        .List(rumours, (writer, rumour) => writer.Member(rumour.Member).Text(rumour.Accuser));
 
     private static IReadOnlyList<Rumour> Rumours(this ref ByteReader reader, bool hasFields, int countMax = GossipLimits.RumoursMax)
     {

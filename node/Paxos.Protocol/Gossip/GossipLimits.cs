@@ -1,5 +1,3 @@
-using Paxos.Protocol.Reports;
-
 namespace Paxos.Protocol.Gossip;
 
 /// <summary>
@@ -33,9 +31,6 @@ public static class GossipLimits
 
     /// <summary>The maximum length of a program version.</summary>
     public const int VersionMax = 64;
-
-    /// <summary>The maximum length of a member's status text, such as <c>DiskStalled 12 s</c>.</summary>
-    public const int ConditionMax = LegacyHealth.LengthMax;
 
     /// <summary>The highest valid incarnation number. No correct member gets near it, and incrementing it cannot overflow.</summary>
     public const ulong IncarnationNumberMax = 1UL << 62;

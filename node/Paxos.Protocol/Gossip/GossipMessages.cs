@@ -17,9 +17,6 @@ namespace Paxos.Protocol.Gossip;
 /// <param name="Sender">The sender, as it reports itself.</param>
 public abstract record GossipMessage(Member Sender) : Message
 {
-    /// <summary>Whether both ends know numbered fields. Otherwise it has no cluster version, and members' health is text.</summary>
-    internal bool HasFields { get; init; }
-
     /// <summary>The cluster version, if the sender knows it.</summary>
     internal ClusterVersion? ClusterVersion { get; init; }
 }

@@ -96,48 +96,17 @@ public sealed record MemberDetails(
 /// <param name="Epoch">The highest configuration epoch that it knows.</param>
 /// <param name="Ballot">The highest ballot that it has seen.</param>
 /// <param name="Applied">The last slot that it has applied; <see cref="Slot.None"/> without a store.</param>
-/// <param name="Condition">Its health as text, such as <c>Ready</c>, <c>Blank</c>, <c>Forming</c>; at most 128 characters.</param>
 /// <param name="Leader">The name of the proposer that it follows; empty if it knows no leader.</param>
-public sealed record MemberHints(
-    ulong ClusterId,
-    uint Epoch,
-    Ballot Ballot,
-    Slot Applied,
-    string Condition,
-    string Leader)
+public sealed record MemberHints(ulong ClusterId, uint Epoch, Ballot Ballot, Slot Applied, string Leader)
 {
-    // Null if the health was given as a report.
-    private readonly string? text = Condition;
-    private readonly HealthReport health = LegacyHealth.Parse(Condition);
-
     /// <summary>Nothing known yet.</summary>
-    public static MemberHints None { get; } = new(0, 0, Ballot.Zero, Slot.None, "", "");
+    public static MemberHints None { get; } = new(0, 0, Ballot.Zero, Slot.None, "");
 
-    /// <summary>Its health as text, which has only what version 0.7.0 knows.</summary>
-    public string Condition
-    {
-        get => text ?? LegacyHealth.Format(health);
-        init => (text, health) = (value, LegacyHealth.Parse(value));
-    }
-
-    /// <summary>Whether the health was given as text, which is then passed on unchanged.</summary>
-    internal bool IsText => text is not null;
-
-    internal HealthReport Health
-    {
-        get => health;
-        init => (text, health) = (null, value);
-    }
+    internal HealthReport Health { get; init; } = HealthReport.None;
 
     /// <summary>Checks that everything fits into a message.</summary>
-    /// <exception cref="ArgumentException">
-    /// A text is too long; the message names it, the rule and the length.
-    /// </exception>
-    public void Check()
-    {
-        TextLimit.Check(text ?? "", GossipLimits.ConditionMax, nameof(Condition));
-        TextLimit.Check(Leader, GossipLimits.NameMax, nameof(Leader));
-    }
+    /// <exception cref="ArgumentException">The leader's name is too long.</exception>
+    public void Check() => TextLimit.Check(Leader, GossipLimits.NameMax, nameof(Leader));
 }
 
 /// <summary>

@@ -7,24 +7,17 @@ namespace Paxos.Protocol.Gossip;
 /// <summary>Encodes and decodes a <see cref="Gossip.Member"/>; every gossip message contains at least one.</summary>
 internal static class MemberFields
 {
-    public static ByteWriter Member(this ByteWriter writer, Member member, bool hasFields)
+    public static ByteWriter Member(this ByteWriter writer, Member member)
     {
         var details = member.Details;
         var hints = member.Hints;
-        writer.Text(member.Name).Byte((byte)member.State).Varint(member.IncarnationNumber)
+        return writer.Text(member.Name).Byte((byte)member.State).Varint(member.IncarnationNumber)
             .Varint((ulong)member.AgeMilliseconds).Varint((ulong)member.StateMilliseconds)
             .Byte(details.Roles.Bits).Text(details.PeerAddress).Text(details.WebAddress).Text(details.ClientAddress)
             .Text(details.Version).Fixed64(details.IncarnationId)
             .Varint(member.HintsVersion).Fixed64(hints.ClusterId).Fixed32(hints.Epoch)
             .Fixed32(hints.Ballot.Epoch).Varint(hints.Ballot.Round).Fixed64(hints.Ballot.Owner)
-            .Slot(hints.Applied);
-        var isReport = hasFields && !hints.IsText;
-        if (hasFields)
-        {
-            writer.Boolean(isReport);
-        }
-
-        return (isReport ? writer.Health(hints.Health) : writer.Text(hints.Condition)).Text(hints.Leader);
+            .Slot(hints.Applied).Boolean(true).Health(hints.Health).Text(hints.Leader);
     }
 
     public static Member Member(this ref ByteReader reader, bool hasFields)
@@ -40,7 +33,8 @@ internal static class MemberFields
         var uptime = (long)reader.LimitedNumber(GossipLimits.MillisecondsMax, "An age");
         var timeInState = (long)reader.LimitedNumber(GossipLimits.MillisecondsMax, "A state's age");
         var details = ReadDetails(ref reader);
-        return new(name, details, incarnation, (MemberState)state, uptime, timeInState, reader.Varint(), ReadHints(ref reader, hasFields));
+        var (hintsVersion, hints) = ReadHints(ref reader, hasFields);
+        return new(name, details, incarnation, (MemberState)state, uptime, timeInState, hintsVersion, hints);
     }
 
     /// <summary>Reads the name of a process, which must not be empty.</summary>
@@ -83,13 +77,24 @@ internal static class MemberFields
             reader.Fixed64());
     }
 
-    private static MemberHints ReadHints(ref ByteReader reader, bool hasFields)
+    private static (ulong Version, MemberHints Hints) ReadHints(ref ByteReader reader, bool hasFields)
     {
-        var hints = new MemberHints(
-            reader.Fixed64(), reader.Fixed32(), new Ballot(reader.Fixed32(), reader.Varint(), reader.Fixed64()), reader.Slot(), "", "");
-        hints = hasFields && reader.Boolean()
-            ? hints with { Health = reader.Health() }
-            : hints with { Condition = reader.LimitedText(GossipLimits.ConditionMax, "A condition") };
-        return hints with { Leader = reader.LimitedText(GossipLimits.NameMax, "A leader's name") };
+        var version = reader.Varint();
+        var (clusterId, epoch) = (reader.Fixed64(), reader.Fixed32());
+        var (ballot, applied) = (new Ballot(reader.Fixed32(), reader.Varint(), reader.Fixed64()), reader.Slot());
+        if (hasFields && reader.Boolean())
+        {
+            var health = reader.Health();
+            return (version, new(clusterId, epoch, ballot, applied, reader.LimitedText(GossipLimits.NameMax, "A leader's name"))
+            {
+                Health = health,
+            });
+        }
+
+        // The greeting of version 0.8 has health and leader as text. The member counts as one that has not reported yet, so that the
+        // same hints are adopted when they arrive with a report.
+        reader.Text();
+        reader.Text();
+        return (0, MemberHints.None);
     }
 }

@@ -53,7 +53,7 @@ internal sealed class HealthMonitor(Membership membership, Client? client, IRead
             report = report with { Conditions = new(report.Conditions.Append(NotReadyReason.NotServing(assessment.Failure).Reported)) };
         }
 
-        hints = new(roles.Configuration?.ClusterId ?? 0, roles.Configuration?.Epoch ?? 0, roles.Ballot, roles.Progress, "", roles.Leader)
+        hints = new(roles.Configuration?.ClusterId ?? 0, roles.Configuration?.Epoch ?? 0, roles.Ballot, roles.Progress, roles.Leader)
         {
             Health = report,
         };

@@ -25,8 +25,6 @@ internal sealed class Subscriptions(ServingNode node, AppliedState state) : IRes
     // A client node repeats its subscription every 250 ms. After a silence as long as this it is gone, or uses another learner.
     private const long TimeoutMilliseconds = 10_000;
 
-    private static readonly ClusterVersion FirstProgramWithOutlines = new(0, 9);
-
     private readonly SortedDictionary<NodeId, (SubscribeRequest Request, Instant ReceivedAt)> clients = [];
     private readonly Dictionary<SessionId, (NodeId Client, Awaiter Awaiter)> clientsBySession = [];
     private readonly SortedDictionary<NodeId, List<CommandResponse>> responses = [];
@@ -156,13 +154,11 @@ internal sealed class Subscriptions(ServingNode node, AppliedState state) : IRes
 
     // A client node of version 0.8 does not weigh writes. Without these reports it would take them all for cheap.
     private bool ReadsVisits(NodeId client) =>
-        ClusterVersion.OfProgram(node.Membership.Find(client.Name)?.Version ?? "") == ClusterVersion.NumberedFields;
+        ClusterVersion.OfProgram(node.Membership.Find(client.Name)?.Version ?? "") == ClusterVersion.Previous;
 
     // If gossip is outdated, the older program fails to decode the outline. It never takes one for the whole result.
     private Awaiter AwaiterOf(NodeId client) =>
-        node.Membership.Find(client.Name) is { } member && !(ClusterVersion.OfProgram(member.Version) < FirstProgramWithOutlines)
-            ? Awaiter.ReadsOutlines
-            : Awaiter.NeedsWholeResults;
+        node.Membership.RunsProgramAfter(client.Name, ClusterVersion.Previous) ? Awaiter.ReadsOutlines : Awaiter.NeedsWholeResults;
 
     private void QueueResponse(NodeId client, CommandResponse response)
     {

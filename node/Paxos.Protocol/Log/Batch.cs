@@ -79,7 +79,7 @@ public sealed class Batch : IEquatable<Batch>
     public static Batch Of(long clusterTime, IReadOnlyList<Command> commands)
     {
         ArgumentNullException.ThrowIfNull(commands);
-        return Of(clusterTime, commands, version: null);
+        return new Batch(Write(clusterTime, commands).Finish(), clusterTime, false, commands);
     }
 
     /// <summary>Reads a batch; its commands are decoded when they are needed.</summary>
@@ -93,7 +93,7 @@ public sealed class Batch : IEquatable<Batch>
             case BatchKind.Noop:
                 reader.ExpectEnd();
                 return Noop;
-            case BatchKind.Commands or BatchKind.CommandsWithXxHash:
+            case BatchKind.Commands or BatchKind.CommandsWithSha256:
                 return new Batch(bytes, reader.SignedVarint(), false, null);
             default:
                 throw new EncodingException($"A batch's kind must be 1 to 3. It is {kind:D}.");
@@ -113,25 +113,18 @@ public sealed class Batch : IEquatable<Batch>
     /// <summary><c>noop</c>, or the size and digest; never the content.</summary>
     public override string ToString() => IsNoop ? "noop" : $"{Bytes.Length}B#{Digest:x16}";
 
-    /// <param name="version">The cluster version; null while it is unknown.</param>
-    internal static Batch Of(long clusterTime, IReadOnlyList<Command> commands, ClusterVersion? version)
-    {
-        var kind = version >= ClusterVersion.XxHashBatches ? BatchKind.CommandsWithXxHash : BatchKind.Commands;
-        return new Batch(Write(clusterTime, commands, kind).Finish(), clusterTime, false, commands);
-    }
-
     /// <summary>Encodes a batch with a writer that <see cref="ByteWriter.Gathers"/>.</summary>
-    internal static ByteWriter Write(long clusterTime, IReadOnlyList<Command> commands, BatchKind kind = BatchKind.Commands)
+    internal static ByteWriter Write(long clusterTime, IReadOnlyList<Command> commands)
     {
         Invariant.Check(commands.Count is > 0 and <= CommandsMax, $"B1: a batch holds 1 to {CommandsMax} commands, not {commands.Count}");
         var writer = new ByteWriter(commands.Count * UsualCommandBytes) { Gathers = true };
-        return writer.Kind(kind).SignedVarint(clusterTime).List(commands, WriteCommand);
+        return writer.Kind(BatchKind.Commands).SignedVarint(clusterTime).List(commands, WriteCommand);
     }
 
     private static ulong ComputeDigest(ReadOnlySpan<byte> bytes)
     {
 #pragma warning disable RS0030 // XXH3 does no I/O, although it is in that namespace.
-        var value = (BatchKind)bytes[0] == BatchKind.CommandsWithXxHash
+        var value = (BatchKind)bytes[0] == BatchKind.Commands
             ? XxHash3.HashToUInt64(bytes)
             : BinaryPrimitives.ReadUInt64LittleEndian(SHA256.HashData(bytes));
 #pragma warning restore RS0030
@@ -141,9 +134,10 @@ public sealed class Batch : IEquatable<Batch>
     private static ByteWriter WriteCommand(ByteWriter writer, Command command) => command switch
     {
         OpenSession it => writer.Kind(CommandKind.OpenSession).Fixed64(it.Nonce),
-        Execute it => writer.Kind(KindOf(it)).Session(it.Session).Varint(it.Sequence).Varint(it.AckedBelow).ImmutableBytes(it.Payload),
+        Execute it =>
+            writer.Kind(CommandKind.Execute).Session(it.Session).Varint(it.Sequence).Varint(it.AckedBelow).ImmutableBytes(it.Payload),
         KeepAlive it => writer.Kind(CommandKind.KeepAlive).Session(it.Session),
-        // Timestamps and archiver messages are encoded as commands of impossible sessions, which older versions skip.
+        // Timestamps and archiver messages are encoded as commands of impossible sessions.
         CommitDate it => writer.Kind(CommandKind.KeepAlive).Session(it.Session),
         ArchiveNote it => writer.Kind(CommandKind.Execute).Session(ArchiveNote.Session).Varint(0).Varint(0).ImmutableBytes(it.Payload),
         PassTime => writer.Kind(CommandKind.PassTime),
@@ -154,13 +148,6 @@ public sealed class Batch : IEquatable<Batch>
         KeepValuesApart => writer.Kind(CommandKind.EnableValueSeparation),
         RaiseClusterVersion it => it.Version.Write(writer.Kind(CommandKind.RaiseClusterVersion)),
         _ => throw new System.Diagnostics.UnreachableException($"No encoding for {command.GetType().Name}."),
-    };
-
-    private static CommandKind KindOf(Execute execute) => execute switch
-    {
-        { Version: not null } => CommandKind.ExecuteAtVersion,
-        { ConcernsUsers: true } => CommandKind.ExecuteWithUsers,
-        _ => CommandKind.Execute,
     };
 
     private static Command ReadCommand(ref ByteReader reader)
@@ -214,13 +201,15 @@ public sealed class Batch : IEquatable<Batch>
 internal enum BatchKind : byte
 {
     Noop = 1,
-    Commands = 2,
 
-    /// <summary>The same fields with a faster digest. It only has to detect accidents, which needs no SHA-256.</summary>
-    CommandsWithXxHash = 3,
+    /// <summary>Only read. It has the same fields, and a slower digest.</summary>
+    CommandsWithSha256 = 2,
+
+    /// <summary>The digest is XXH3, because it only has to detect accidents.</summary>
+    Commands = 3,
 }
 
-/// <summary>The first byte of an encoded command.</summary>
+/// <summary>The first byte of an encoded command. Kinds 8 and 12 are only read, and mean the same as <see cref="Execute"/>.</summary>
 internal enum CommandKind : byte
 {
     OpenSession = 1,

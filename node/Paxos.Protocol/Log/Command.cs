@@ -16,19 +16,13 @@ public sealed record OpenSession(ulong Nonce) : Command;
 public sealed record Execute(SessionId Session, ulong Sequence, ulong AckedBelow, ReadOnlyMemory<byte> Payload) : Command
 {
     /// <summary>
-    /// Whether the operation involves authentication (operation codes 22 to 25). A learner before 0.4.0 would reject it as malformed,
-    /// continue, and diverge. So such a command is encoded with its own kind, at which that learner stops (rule U3 in protocol.md).
-    /// </summary>
-    internal bool ConcernsUsers => Payload.Span is [>= 22 and <= 25, ..];
-
-    /// <summary>
     /// The cluster version for which the operation is encoded (operation code 32); null for the initial one. The command raises the
-    /// cluster version to it, and has its own kind too.
+    /// cluster version to it.
     /// </summary>
     internal ClusterVersion? Version => Payload.Span is [32, var major, var minor, ..] ? new(major, minor) : null;
 }
 
-/// <summary>Raises the cluster version without an operation. The first leader of a new cluster proposes it.</summary>
+/// <summary>Raises the cluster version. Only a leader makes one.</summary>
 internal sealed record RaiseClusterVersion(ClusterVersion Version) : Command;
 
 /// <summary>Keeps an idle session from expiring.</summary>

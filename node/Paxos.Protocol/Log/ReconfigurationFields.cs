@@ -4,7 +4,7 @@ namespace Paxos.Protocol.Log;
 
 /// <summary>
 /// Encodes and decodes the fields that describe changes of the set of acceptors. A "trailing" field comes last in its message or record and
-/// is omitted until the first change, so older versions without reconfiguration can read everything until then.
+/// is omitted until the first change.
 /// </summary>
 internal static class ReconfigurationFields
 {

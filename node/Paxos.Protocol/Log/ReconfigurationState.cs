@@ -19,9 +19,7 @@ public sealed record ReconfigurationState(Configurations? Configurations, Slot S
     /// <summary>The state of a cluster that was never reconfigured.</summary>
     public static ReconfigurationState Initial { get; } = new(null, Slot.None, new ExpectMembers(0, []));
 
-    /// <summary>
-    /// Whether nothing was ever changed. The state is then omitted from files and messages, so older versions can read them.
-    /// </summary>
+    /// <summary>Whether nothing was ever changed. The state is then omitted from files and messages.</summary>
     public bool IsInitial => Configurations is null && Expected.Version == 0;
 
     /// <summary>The newest epoch that is decided.</summary>

@@ -38,6 +38,10 @@ public sealed record ForeignFrameDropped(NodeId From, ulong ClusterId, uint Epoc
 /// <summary>A message was dropped because its sender's role never sends that kind (rule N3 in protocol.md).</summary>
 public sealed record ForbiddenMessageDropped(NodeId From, string Kind) : Event;
 
+/// <summary>A node gossips whose program is too old for the cluster, and so is ignored (rule U3 in protocol.md).</summary>
+/// <param name="Needed">The oldest version that may take part.</param>
+public sealed record OutdatedNodeIgnored(string Name, string Program, string Needed) : Event;
+
 /// <summary>A proposer asks whether acceptors would promise it a ballot.</summary>
 public sealed record PreElectionStarted(string Reason) : Event;
 

@@ -18,9 +18,7 @@ public static class MessageCodec
     /// <summary>The version of this encoding; every frame of epoch 0 (the initial set of acceptors) carries it.</summary>
     public const uint Version = 1;
 
-    /// <summary>
-    /// The version of frames after the first change of the acceptors, so that releases without reconfiguration reject them.
-    /// </summary>
+    /// <summary>The version of frames after the first change of the acceptors.</summary>
     public const uint ReconfiguredVersion = 2;
 
     /// <summary>The encoding of <paramref name="message"/>.</summary>
@@ -66,7 +64,7 @@ public static class MessageCodec
         _ => null,
     };
 
-    // The list of visits follows only if a response has any, because version 0.7 does not read it.
+    // The list of visits follows only if a response has any.
     private static ByteWriter Responses(this ByteWriter writer, IReadOnlyList<CommandResponse> responses)
     {
         writer.List(responses, static (writer, each) => writer.Command(each.Key).Byte((byte)each.Kind).Bytes(each.Result.Span));

@@ -112,14 +112,8 @@ public sealed record ReportedDisk(string Name, DiskId Disk, DiskStanding Standin
 /// <param name="Newest">The newest configuration that is decided.</param>
 /// <param name="WaitsFor">For users: what the next step waits for; empty if no step is pending.</param>
 /// <param name="Disks">By name. A disk that is not among them is not needed.</param>
-/// <param name="OlderNodes">Always empty: every node that takes part in a cluster supports reconfiguration.</param>
 public sealed record AcceptorsReport(
-    Configuration Newest,
-    ChangePhase Phase,
-    string WaitsFor,
-    IReadOnlyList<ReportedDisk> Disks,
-    ExpectMembers Expected,
-    IReadOnlyList<string> OlderNodes);
+    Configuration Newest, ChangePhase Phase, string WaitsFor, IReadOnlyList<ReportedDisk> Disks, ExpectMembers Expected);
 
 /// <summary>The leader proposed a new set of acceptors.</summary>
 public sealed record AcceptorChangeProposed(Configuration Next, string Reason) : Event;

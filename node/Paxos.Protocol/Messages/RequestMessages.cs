@@ -45,9 +45,6 @@ public enum RequestKind
     /// If the learner is lost, the client node asks another one.
     /// </summary>
     Watch = 4,
-
-    /// <summary>It goes to all learners that gossip believes to be alive, and ends with the first rejection or the last response.</summary>
-    EveryLearner = 5,
 }
 
 /// <summary>How a <see cref="ClientRequest"/> ended.</summary>

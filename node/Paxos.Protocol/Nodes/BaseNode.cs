@@ -88,6 +88,10 @@ public abstract class BaseNode(Role role, NodeContext context, Prng random, bool
             if (Configuration is null || envelope.ClusterId == 0 || envelope.ClusterId == Configuration.ClusterId)
             {
                 Membership.Receive(envelope.From.Name, gossip);
+                if (Membership.IsOutdated(envelope.From.Name))
+                {
+                    Report(new OutdatedNodeIgnored(envelope.From.Name, gossip.Sender.Version, $"{Membership.OldestProgram}"));
+                }
             }
             else
             {

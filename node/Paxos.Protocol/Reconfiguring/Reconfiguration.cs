@@ -171,8 +171,7 @@ internal sealed class Reconfiguration
         node.SendToHost(new AcceptorsResponse(request.RequestId, CreateReport(), refusal));
     }
 
-    public AcceptorsReport CreateReport() => new(
-        node.Configuration!, Phase, DescribeWait(), ListDisks(), applied.Expected, OlderNodes: []);
+    public AcceptorsReport CreateReport() => new(node.Configuration!, Phase, DescribeWait(), ListDisks(), applied.Expected);
 
     private bool IsReady(ConfiguredAcceptor acceptor) => Probes.Find(acceptor.Name) is { MayVote: true } identity
         && identity.Disk == acceptor.Disk && identity.Configuration?.Epoch == node.Configuration!.Epoch;

@@ -48,9 +48,6 @@ public sealed class Feeder
     /// <inheritdoc cref="FeederContext.Members"/>
     internal IReadOnlyList<Member> Members { get => context.Members; set => context.Members = value; }
 
-    /// <inheritdoc cref="FeederContext.MayRaiseVersion"/>
-    internal bool MayRaiseVersion { get => context.MayRaiseVersion; set => context.MayRaiseVersion = value; }
-
     /// <summary>Whether requests that need a primary must wait, because the partner is asked after all nodes were down.</summary>
     internal bool IsAskingPartner => !context.HasAskedPartner;
 

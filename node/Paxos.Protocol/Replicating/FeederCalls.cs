@@ -121,7 +121,7 @@ public sealed record SourceProbe(ulong ClusterId, long Revision, SourceKind Kind
     /// <summary>0 if the source does not tell it.</summary>
     internal long CompactRevision { get; init; }
 
-    /// <summary>The processes of the source's running learners; empty if it does not tell them, as before 0.8.0.</summary>
+    /// <summary>The processes of the source's running learners; empty if it is an etcd.</summary>
     internal IReadOnlyList<ulong> Learners { get; init; } = [];
 
     /// <summary>Whether the source is in the mode Detached, which also depends on its settings.</summary>

@@ -1,4 +1,3 @@
-using Paxos.Protocol.Encoding;
 using Paxos.Protocol.FlowControl;
 using Paxos.Protocol.Gossip;
 using Paxos.Protocol.Store;
@@ -49,9 +48,6 @@ internal sealed class FeederContext(FeederOptions options)
         }
     } = [];
 
-    /// <summary>Whether every member knows the newest cluster version.</summary>
-    public bool MayRaiseVersion { get; set; }
-
     /// <summary>At a primary: the last probe of each URL of the setting.</summary>
     public IReadOnlyList<ProbeSource> Partners { get; set; } = [];
 
@@ -64,12 +60,6 @@ internal sealed class FeederContext(FeederOptions options)
     public ReplicaState State => Known?.State ?? ReplicaState.Initial;
 
     public ClusterMode Mode => ModeRules.ModeOf(Known, hasSetting: Options.Source.Length > 0);
-
-    /// <summary>The cluster version for which commands are encoded. An older one than the cluster's does no harm.</summary>
-    public ClusterVersion Version => Known?.Version ?? ClusterVersion.Initial;
-
-    /// <summary>Whether a command may record what the initial cluster version cannot.</summary>
-    public bool MayRecord => Version >= ClusterVersion.NumberedFields || MayRaiseVersion;
 
     public long Revision => Known?.Revision ?? 0;
 

@@ -62,7 +62,7 @@ internal sealed class FeederElection(FeederContext context) : FeederRoutine(cont
     {
         var report = tenure.CreateReport();
         var urls = tenure.Probe is { } probe ? EtcdMembers.Follow(probe.Urls, tenure.Members) ?? probe.Urls : State.Source;
-        yield return new StoreCall(new ReportProgress(urls, report) { Epoch = tenure.Epoch, Version = Context.Version });
+        yield return new StoreCall(new ReportProgress(urls, report) { Epoch = tenure.Epoch });
         Problem = null;
         yield return new Pause(HeartbeatMilliseconds, () => Context.Tenure != tenure || HasNews());
 

@@ -20,7 +20,7 @@ internal abstract class FeederWorker(FeederContext context, FeederTask task) : F
     public StoreCall Write(FeederCommand command)
     {
         Tenure.Leases.Observe((command as ApplyChanges)?.Changes ?? []);
-        return new(command with { Epoch = Tenure.Epoch, Version = Context.Version });
+        return new(command with { Epoch = Tenure.Epoch });
     }
 
     public StoreCall Stop(ReplicaCondition condition, long revision) => Write(new StopReplication(new(condition, revision)));

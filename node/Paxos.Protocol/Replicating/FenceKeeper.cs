@@ -42,7 +42,7 @@ internal sealed class FenceKeeper(FeederContext context) : StageWorker(context, 
         };
         var isRecent = Tenure.CreateReport().LagMilliseconds <= PromotionPlans.FenceAgeMillisecondsMax;
         yield return isReady && isRecent && Tenure.Fence.FindTimeLeft() > 0
-            ? new StoreCall(new PromoteReplica(State.Term) { Promotion = promotion, Version = Context.Version })
+            ? new StoreCall(new PromoteReplica(State.Term) { Promotion = promotion })
             : Wait(PollMilliseconds);
     }
 

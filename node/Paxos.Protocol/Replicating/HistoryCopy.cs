@@ -1,26 +1,22 @@
-using Paxos.Protocol.Encoding;
 using Paxos.Protocol.Store;
 
 namespace Paxos.Protocol.Replicating;
 
-/// <summary>
-/// Makes a standby known to its primary, and copies the source's history of promotions. It raises each cluster's version, once all nodes
-/// of both know it.
-/// </summary>
+/// <summary>Makes a standby known to its primary, and copies the source's history of promotions.</summary>
 internal sealed class HistoryCopy(FeederContext context) : FeederWorker(context, FeederTask.History)
 {
-    // A source with an older member refuses the introduction until that is upgraded.
+    // A source that runs 0.8 at the initial cluster version ignores the introduction while a member is absent.
     private const long IntroductionPauseMilliseconds = 2_000;
 
     private protected override IEnumerable<FeederCall> Work()
     {
         if (FindNewHistory() is { } history)
         {
-            yield return new StoreCall(new CopyHistory(history) { Epoch = Tenure.Epoch, Version = ClusterVersion.NumberedFields });
+            yield return new StoreCall(new CopyHistory(history) { Epoch = Tenure.Epoch });
         }
         else if (FindIntroduction() is { } introduction)
         {
-            yield return new CommandSource(introduction with { Version = ClusterVersion.NumberedFields });
+            yield return new CommandSource(introduction);
             ClearProblem();
             yield return Wait(IntroductionPauseMilliseconds, () => FindNewHistory() is not null);
         }
@@ -31,13 +27,13 @@ internal sealed class HistoryCopy(FeederContext context) : FeederWorker(context,
         }
     }
 
-    private RecordStandby? FindIntroduction() => Context.MayRecord && Tenure.IsInContact
+    private RecordStandby? FindIntroduction() => Tenure.IsInContact
         ? PartnerRules.FindIntroduction(State, Context.ClusterId, Tenure.Probe!, Context.Date)
         : null;
 
     // A history describes the data, so a promotion is copied when its revision is reached, and never unlearned.
     private PromotionHistory? FindNewHistory() =>
-        Context.MayRecord && Tenure.MayFollow && State.SourceId == Tenure.Probe!.ClusterId
+        Tenure.MayFollow && State.SourceId == Tenure.Probe!.ClusterId
         && Tenure.Probe.Replica.History is { Last: { } theirs } history && history != State.History
         && (theirs.Kind == PromotionKind.Start || Context.Revision >= theirs.FirstRevision - 1)
         && State.History.Last?.Outranks(theirs) != true

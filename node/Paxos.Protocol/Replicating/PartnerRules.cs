@@ -1,5 +1,4 @@
 using Paxos.Protocol.Store;
-using Paxos.Protocol.Store.Codecs;
 
 namespace Paxos.Protocol.Replicating;
 
@@ -22,7 +21,7 @@ internal static class PartnerRules
     {
         if (own.State.History.Last is not { } mine || other.Replica.History.Last is not { } theirs || mine.Lineage != theirs.Lineage)
         {
-            return LegacyReplica.FindFailover(own, ownId, other.Replica) is { } mark
+            return FailoverMark.Find(own, ownId, other.Replica) is { } mark
                 ? new(other.ClusterId, other.Urls, mark) { IsFailover = true }
                 : null;
         }

@@ -1,4 +1,3 @@
-using Paxos.Protocol.Encoding;
 using Paxos.Protocol.Store;
 
 namespace Paxos.Protocol.Replicating;
@@ -38,7 +37,7 @@ internal sealed class PartnerWatch(FeederContext context) : FeederRoutine(contex
         var isStarting = own.State.AwaitsPartner || !Context.HasAskedPartner;
         if ((FindDemotion(own, probes, isStarting) ?? (ReplicaOperation?)FindWait(own.State, probes, isStarting)) is { } command)
         {
-            yield return new StoreCall(command with { Version = Context.Version });
+            yield return new StoreCall(command);
             yield break;
         }
 
@@ -81,11 +80,10 @@ internal sealed class PartnerWatch(FeederContext context) : FeederRoutine(contex
         from other in PartnerRules.ListHeard(probes).DistinctBy(it => it.ClusterId)
         let demotion = PartnerRules.FindDemotionOf(other, own.State, Context.ClusterId, Context.Date)
         where demotion is not null
-        select new CallPartners([new CommandSource(demotion with { Version = ClusterVersion.NumberedFields }) { Target = At(other.Urls) }]);
+        select new CallPartners([new CommandSource(demotion) { Target = At(other.Urls) }]);
 
     private IEnumerable<FeederCall> RecordStandbys(ReplicaResult own, List<ProbeSource> probes) =>
-        PartnerRules.ListNewRecords(own.State, Context.ClusterId, probes)
-            .Select(it => new StoreCall(it with { Version = Context.Version }));
+        PartnerRules.ListNewRecords(own.State, Context.ClusterId, probes).Select(it => new StoreCall(it));
 
     private SourceIdentity At(string url) => new(url, ClusterId: 0, Context.ClusterId);
 

@@ -1,5 +1,4 @@
 using Paxos.Protocol.Store;
-using Paxos.Protocol.Store.Codecs;
 
 namespace Paxos.Protocol.Replicating;
 
@@ -61,15 +60,15 @@ internal static class PromotionPlans
         }
 
         var seen = source.Probe is { Failure: null } probe ? probe.Result.Revision : 0;
-        var highest = new[] { known.Revision, LegacyReplica.FindFailoverMark(state), state.Report.SourceRevision, seen }.Max();
-        var revision = Math.Max(RevisionJump.Above(highest, source.Date), LegacyReplica.FindFailoverRevisionMin(state, highest));
+        var highest = new[] { known.Revision, FailoverMark.Of(state.Term), state.Report.SourceRevision, seen }.Max();
+        var revision = Math.Max(RevisionJump.Above(highest, source.Date), FailoverMark.FindRevisionMin(state, highest));
         var force = new ForcePromotion(revision) { Promotion = Draft(kind, source) };
         return new(force, blocker)
         {
             IsFailover = kind == PromotionKind.Failover,
             IsEarly = request.Kind is null && source.IsAbsent && state.IsReplica && source.SilenceMilliseconds < SilenceMillisecondsMin,
             Mark = (kind, state.Report.Kind) is (PromotionKind.Failover, SourceKind.Paxos)
-                ? LegacyReplica.MarkFailover(force.Revision)
+                ? FailoverMark.CreateCommand(force.Revision)
                 : null,
         };
     }

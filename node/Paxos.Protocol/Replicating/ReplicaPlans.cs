@@ -1,5 +1,3 @@
-using Paxos.Protocol.Encoding;
-using Paxos.Protocol.Gossip;
 using Paxos.Protocol.Store;
 using Paxos.Protocol.Store.Engine;
 
@@ -23,22 +21,6 @@ public sealed record ReplicaPlan(ReplicaOperation? Command, string Blocker = "")
 
     /// <summary>For a failover: a second command, by which an old primary without a history learns that it is superseded.</summary>
     internal ReplicaOperation? Mark { get; init; }
-
-    /// <summary>
-    /// Encodes the command for the cluster version. A fence raises that version, and is refused while a member cannot follow. A forced
-    /// promotion is never refused: it raises the version without absent members, and leaves it beside an older one that runs.
-    /// </summary>
-    internal ReplicaPlan AtVersion(ClusterVersion present, IReadOnlyList<VersionBlocker> blockers) => Command switch
-    {
-        null => this,
-        RequestFence when present < ClusterVersion.Newest && blockers.Count > 0 => new(
-            null,
-            $"a fence raises the cluster version from {present} to {ClusterVersion.Newest}, which needs every member: "
-            + $"{string.Join(", ", blockers)}, and repeat the command"),
-        ForcePromotion when blockers.Any(blocker => blocker.IsRunning) => this with { Command = Command with { Version = present } },
-        RequestFence or ForcePromotion => this with { Command = Command with { Version = ClusterVersion.Newest } },
-        _ => this with { Command = Command with { Version = present } },
-    };
 }
 
 /// <summary>Decides on fences and new copies. The store checks each command again against its state.</summary>
@@ -90,7 +72,7 @@ public static class ReplicaPlans
         { Stage: ReplicaStage.Copying, SourceId: 0 } => Done,
         _ when probe.Failure is { } failure => new(null, $"the source cannot be read ({failure.Detail}): make it available first"),
         { History.Last: { Jump: > 0 } own } it when probe.Result.Revision < own.FirstRevision && own.ClusterId == probe.Target.OwnId =>
-            new(new ReinitializeReplica(it.Term) { Rewinds = true, Version = known.Version }),
+            new(new ReinitializeReplica(it.Term) { Rewinds = true }),
         _ when known.Revision > KeyValueStore.FirstRevision && probe.Result.Revision < known.Revision + 2 =>
             new(null, ReplicaHealth.DescribeLowRevision(probe.Result.Revision, known.Revision + 2)),
         var state => new(new ReinitializeReplica(state.Term)),

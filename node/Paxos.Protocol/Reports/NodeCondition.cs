@@ -47,6 +47,6 @@ internal enum NodeCondition
     /// <summary>Calls through the node fail, although none of its roles knows a reason.</summary>
     NotServing = 14,
 
-    /// <summary>The node's program is older than the cluster version, so the others ignore it. No node says this of itself.</summary>
+    /// <summary>The node's program is too old for the cluster, so the others ignore it. No node says this of itself.</summary>
     Outdated = 15,
 }

@@ -21,7 +21,6 @@ public sealed class Client : ServingNode
     private readonly SessionWrites writes;
     private readonly WriteWeigher weigher;
     private readonly LearnerQueries queries;
-    private readonly EveryLearnerQueries everyLearnerQueries;
     private readonly LearnerChoice learnerChoice;
 
     /// <summary>A client node in the process described by <paramref name="context"/>.</summary>
@@ -32,7 +31,6 @@ public sealed class Client : ServingNode
         sessions = new ClientSessions(this, routes);
         writes = new SessionWrites(this, routes, sessions);
         queries = new LearnerQueries(this, routes);
-        everyLearnerQueries = new EveryLearnerQueries(this, routes);
         learnerChoice = new LearnerChoice(this, routes, sessions, queries);
         Calls = new CallMonitor(this, routes, sessions);
         routes.Weigher = weigher = new WriteWeigher(new WeighingHost(this, routes, writes, Calls));
@@ -103,7 +101,7 @@ public sealed class Client : ServingNode
                 OnCommandResponses(responses);
                 break;
             case QueryResponse response:
-                OnQueryResponse(from, response);
+                OnQueryResponse(response);
                 break;
             case SessionOpened opened:
                 sessions.OnSessionOpened(opened);
@@ -133,7 +131,6 @@ public sealed class Client : ServingNode
         weigher.Tick();
         writes.Expire();
         queries.Expire();
-        everyLearnerQueries.Tick();
         if (Configuration is not null)
         {
             if (routes.LeaderRoute.Tick())
@@ -167,10 +164,6 @@ public sealed class Client : ServingNode
         if (request.Kind == RequestKind.Watch)
         {
             queries.AddWatch(request, deadline);
-        }
-        else if (request.Kind == RequestKind.EveryLearner)
-        {
-            everyLearnerQueries.Add(request, deadline);
         }
         else if (!HasCapacityFor(request))
         {
@@ -209,7 +202,7 @@ public sealed class Client : ServingNode
         }
     }
 
-    private void OnQueryResponse(NodeId from, QueryResponse response)
+    private void OnQueryResponse(QueryResponse response)
     {
         var requestId = routes.RequestIdOf(response);
         if (requestId == CallMonitor.ProbeId)
@@ -220,9 +213,9 @@ public sealed class Client : ServingNode
         {
             weigher.OnAnswer(requestId, response.Result);
         }
-        else if (!queries.TryComplete(requestId, response))
+        else
         {
-            everyLearnerQueries.OnResponse(requestId, from, response.Result);
+            queries.Complete(requestId, response);
         }
     }
 

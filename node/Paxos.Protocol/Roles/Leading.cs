@@ -32,7 +32,7 @@ internal sealed class Leading : ProposerState
     private readonly LeaderPlacement placement;
     private readonly Pipeline pipeline;
     private readonly VoteForwarding forwarding;
-    private readonly FirstVersion firstVersion;
+    private readonly VersionRaiser version;
     private Instant nextHeartbeat;
 
     /// <param name="kept">The queued commands and reads carried over from the previous epoch; null after a normal election.</param>
@@ -51,7 +51,7 @@ internal sealed class Leading : ProposerState
         reads = new ReadIndexes(own.Acceptors.Count, own.Phase2Quorum, proposer.Options.WaitingReadsMax, recoveredTo);
         acceptors = new AcceptorContacts(proposer, own, proposer.QuorumTimeout);
         learners = new LearnerContacts(proposer);
-        firstVersion = new FirstVersion(proposer, isNewCluster: recoveredTo == Slot.None);
+        version = new VersionRaiser(proposer, isNewCluster: recoveredTo == Slot.None);
         Trimming = new LogTrimming(proposer, ballot, own, learners);
         transfer = new LeadershipTransfer(proposer, ballot);
         // Damping is the backoff between automatic leadership transfers. IsPinned means that a user chose this leader.
@@ -132,7 +132,7 @@ internal sealed class Leading : ProposerState
         }
 
         Phase2.Resend();
-        firstVersion.Tick(Queue);
+        version.Tick(Queue);
         Trimming.Tick(Phase2.ChosenTo, Reconfiguration.AwaitedTrim);
         Reconfiguration.Tick();
         transfer.Tick();
@@ -201,7 +201,7 @@ internal sealed class Leading : ProposerState
     }
 
     private void Propose(long clusterTime, IReadOnlyList<Command> commands) =>
-        Phase2.Propose(Phase2.NextSlot, [Batch.Of(clusterTime, commands, Proposer.Membership.ClusterVersion)]);
+        Phase2.Propose(Phase2.NextSlot, [Batch.Of(clusterTime, commands)]);
 
     // Once a change of the acceptors is decided, round trips are not comparable: the other proposers measure to the new acceptors.
     private void TransferToBetterLeader()
@@ -294,7 +294,7 @@ internal sealed class Leading : ProposerState
     // An older learner could not decode the time.
     private void SendReadIndex(NodeId learner, ulong nonce, Slot slot) => Proposer.SendAtOnce(learner, new ReadIndexResponse(nonce, slot)
     {
-        ClusterTime = Proposer.Membership.RunsProgramAfter(learner.Name, ClusterVersion.NumberedFields) ? clock.Milliseconds : null,
+        ClusterTime = Proposer.Membership.RunsProgramAfter(learner.Name, ClusterVersion.Previous) ? clock.Milliseconds : null,
     });
 
     // Each response also shows that the acceptor has promised no higher ballot. Returns the acceptor's index, or -1 for a non-member.

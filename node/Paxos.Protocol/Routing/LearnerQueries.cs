@@ -42,8 +42,8 @@ internal sealed class LearnerQueries(ServingNode node, ClientRoutes routes)
         QueueForSend(watch);
     }
 
-    /// <summary>Handles the result of a read or a watch; returns false if the request is neither.</summary>
-    public bool TryComplete(ulong requestId, QueryResponse response)
+    /// <summary>Handles the result of a read or a watch.</summary>
+    public void Complete(ulong requestId, QueryResponse response)
     {
         var read = RemoveRead(requestId);
         if (read is not null)
@@ -51,13 +51,10 @@ internal sealed class LearnerQueries(ServingNode node, ClientRoutes routes)
             readTimer.OnResponse(read);
         }
 
-        if ((read ?? RemoveWatch(requestId)) is not { } query)
+        if ((read ?? RemoveWatch(requestId)) is { } query)
         {
-            return false;
+            routes.Complete(query.Request, response.Changes is null ? response.Result : default, response.Changes);
         }
-
-        routes.Complete(query.Request, response.Changes is null ? response.Result : default, response.Changes);
-        return true;
     }
 
     /// <summary>Fails the requests whose deadline has passed, and resends watches that were sent long ago.</summary>

@@ -127,7 +127,7 @@ internal sealed class StateMachine(long sessionTimeToLiveMilliseconds, KeyValueS
 
     private async Resumable<CommandResponse?> Execute(Execute command, IResultReceiver receiver, long untilRevision)
     {
-        // Older learners stop at the command, whatever becomes of its operation.
+        // Whatever becomes of the operation, the log now has its encoding.
         Store.RaiseVersion(command.Version ?? ClusterVersion.Initial);
         var key = new CommandKey(command.Session, command.Sequence);
         var awaiter = receiver.AwaiterOf(command.Session);

@@ -10,7 +10,10 @@ internal sealed record SnapshotFormat(uint Number)
 
     public bool HasSeparatedValues { get; private init; } = Number is SeparatedFormat or SeparatedReplicaFormat;
 
-    /// <summary>The oldest format that can hold a state. It depends on the log alone, so that all learners write the same bytes.</summary>
+    /// <summary>
+    /// The format of a state. It depends on the log alone, so that all learners write the same bytes. At the initial cluster version it is
+    /// the oldest that can hold the state: learners of 0.8 compare its hash, and so does the verification of an archive of that version.
+    /// </summary>
     /// <param name="has">Whether the state has items of a kind.</param>
     public static SnapshotFormat Choose(ClusterVersion version, bool isSeparated, bool isReconfigured, Func<SnapshotItemKind, bool> has)
     {

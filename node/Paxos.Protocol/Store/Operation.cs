@@ -60,7 +60,7 @@ public sealed record CompactOperation(long Revision) : Operation;
 
 /// <summary>
 /// Bumps the revision without changing a key, and compacts everything before it, so that a restored store never reuses revisions that
-/// clients have seen. Sent as a read, as client nodes of 0.7.0 do first, it changes nothing.
+/// clients have seen.
 /// </summary>
 /// <param name="Revision">
 /// The new revision, 1 to <see cref="StoreLimits.RevisionMax"/>. Ignored unless it is above the current revision.

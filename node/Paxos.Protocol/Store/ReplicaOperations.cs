@@ -5,8 +5,11 @@ namespace Paxos.Protocol.Store;
 /// <summary>An operation of replication between clusters. It returns <see cref="ReplicaResult"/>.</summary>
 public abstract record ReplicaOperation : Operation
 {
-    /// <summary>The cluster version for which it is encoded. In the log, it raises the cluster version to that.</summary>
-    internal ClusterVersion Version { get; init; } = ClusterVersion.Initial;
+    /// <summary>
+    /// Whether it is encoded with numbered fields, which raises the cluster version to theirs. A source's reads and fences need none, and
+    /// must have none: a source that runs 0.8 at the initial cluster version ignores such an operation while a member is absent.
+    /// </summary>
+    internal bool HasFacts => this is not (ReplicaQuery or ResumeSource or DemoteSource { IsFailover: false, Supersession: null });
 }
 
 /// <summary>A <see cref="ReplicaOperation"/> that changes nothing.</summary>
@@ -51,7 +54,7 @@ public sealed record ReinitializeReplica(long Term) : ReplicaOperation
 /// <summary>Makes the replica accept writes, if the fence of this term is complete.</summary>
 public sealed record PromoteReplica(long Term) : ReplicaOperation
 {
-    /// <summary>What the history gets; null below the cluster version 0.8. The store adds lineage, term and revisions.</summary>
+    /// <summary>What the history gets; null in a log of the cluster version 0.7. The store adds lineage, term and revisions.</summary>
     internal Promotion? Promotion { get; init; }
 }
 

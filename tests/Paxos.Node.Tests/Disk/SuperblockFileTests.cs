@@ -292,10 +292,10 @@ public sealed class SuperblockFileTests
         new SuperblockFile(disk).Create(Sample(1) with { ClusterVersion = new(0, 8) });
         Assert.Equal(new(0, 8), Read(disk).Superblock.ClusterVersion);
 
-        ReadAndWrite(disk, Sample(2) with { ClusterVersion = new(0, 9) });
+        ReadAndWrite(disk, Sample(2) with { ClusterVersion = new(0, 10) });
 
         var refusal = Assert.Throws<DataFolderException>(() => new SuperblockFile(disk).Read());
-        Assert.Contains("version is 0.9, and this program knows versions up to 0.8", refusal.Message, StringComparison.Ordinal);
+        Assert.Contains("version is 0.10, and this program knows versions up to 0.9", refusal.Message, StringComparison.Ordinal);
     }
 
     [Fact]

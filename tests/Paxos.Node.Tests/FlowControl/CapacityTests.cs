@@ -1,5 +1,6 @@
 using Paxos.Node.Telemetry;
 using Paxos.Protocol;
+using Paxos.Protocol.Encoding;
 using Paxos.Protocol.FlowControl;
 using Paxos.Protocol.Gossip;
 using Paxos.Protocol.Reports;
@@ -19,18 +20,21 @@ public sealed class CapacityTests
     public void The_smallest_capacity_counts_until_its_learner_has_been_away_for_long(MemberState state, int seconds, string expected)
     {
         var small = Learner(Small) with { State = state, StateMilliseconds = seconds * 1_000 };
-        Member[] members = [Learner("old", "Ready"), Learner(Large), small];
+        Member[] members = [Learner("silent", HealthReport.None), Learner(Large), small];
 
         Assert.Equal(expected == "small" ? Small : Large, CapacityOf(members).Memory);
     }
 
     [Theory]
-    [InlineData("Ready")]
-    [InlineData("Alive, Room")]
-    [InlineData("Alive, Room -1 MiB Container")]
-    [InlineData("Alive, Room 0 MiB Container")]
-    [InlineData("Alive, Room 99999999999999 MiB Container")]
-    public void A_text_without_a_usable_capacity_sets_no_limit(string text) => Assert.Null(CapacityOf([Learner("one", text)]).Memory);
+    [InlineData(-1)]
+    [InlineData(0)]
+    [InlineData(long.MaxValue)]
+    public void A_report_without_a_usable_capacity_sets_no_limit(long bytes)
+    {
+        var reader = new ByteReader(new ByteWriter().Health(new() { Memory = (bytes, MemorySource.Container) }).Finish());
+
+        Assert.Null(CapacityOf([Learner("one", reader.Health())]).Memory);
+    }
 
     [Theory]
     [InlineData(32, 32, false)]
@@ -71,7 +75,7 @@ public sealed class CapacityTests
         Assert.Equal(10 * Small.Bytes, StoreCapacity.Project(Small.Bytes, new StoreSize(500 << 20) { SeparatedBytes = 450 << 20 }));
 
     [Fact]
-    public void A_report_has_the_released_text()
+    public void A_report_survives_gossip()
     {
         var report = new CapacityReport("small", RoleSet.Of(Role.Learner))
         {
@@ -81,10 +85,9 @@ public sealed class CapacityTests
             Reached = new(LimitKind.Quota, 2_000_000),
         };
 
-        var text = LegacyHealth.Format(CapacityMapping.ToHealth(report) with { IsStoreFull = true });
+        var health = CapacityMapping.ToHealth(report) with { IsStoreFull = true };
 
-        Assert.Equal("StoreFull, Room 66 MiB Container, DiskRoom 700 MiB, Limit Quota 2000000", text);
-        Assert.Equal(report, CapacityMapping.FromMember(Learner("small", text)));
+        Assert.Equal(report, CapacityMapping.FromMember(Learner("small", health)));
     }
 
     [Theory]
@@ -94,7 +97,7 @@ public sealed class CapacityTests
     [InlineData(new[] { 0, 900, 0 }, 0)]
     public void Only_the_disks_of_most_learners_stop_writes(int[] rooms, int expected)
     {
-        var members = rooms.Select((room, index) => Learner($"learner{index}", $"Alive, DiskRoom {room} MiB"));
+        var members = rooms.Select((room, index) => Learner($"learner{index}", new() { DiskBytes = (long)room << 20 }));
 
         Assert.Equal((long)expected << 20, CapacityOf(members).Disk!.Bytes);
     }
@@ -103,15 +106,15 @@ public sealed class CapacityTests
         StoreCapacity.Of([.. members.Select(CapacityMapping.FromMember)]);
 
     private static Member Learner(SizeLimit memory) =>
-        Learner(memory.Node, LegacyHealth.Format(CapacityMapping.ToHealth(new("", RoleSet.None) { Memory = memory })));
+        Learner(memory.Node, CapacityMapping.ToHealth(new("", RoleSet.None) { Memory = memory }));
 
-    private static Member Learner(string name, string condition) => new(
+    private static Member Learner(string name, HealthReport health) => new(
         name,
-        new MemberDetails(RoleSet.Of(Role.Learner), "", "", "", "0.5.0", 1),
+        new MemberDetails(RoleSet.Of(Role.Learner), "", "", "", "0.9.0", 1),
         1,
         MemberState.Alive,
         0,
         0,
         0,
-        MemberHints.None with { Condition = condition });
+        MemberHints.None with { Health = health });
 }

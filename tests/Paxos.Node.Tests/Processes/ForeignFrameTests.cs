@@ -18,10 +18,10 @@ public sealed class ForeignFrameTests(TenNodes ten)
         var cluster = await ten.HealAsync();
         var acceptor = cluster["acceptor1"];
         using var channel = GrpcChannel.ForAddress($"http://{acceptor.PeerAddress}");
-        using var call = new Peer.PeerClient(channel).Frames();
+        using var call = new Peer.PeerClient(channel).PacedFrames();
 
         await call.RequestStream.WriteAsync(ForeignPrepare());
-        var status = (await Assert.ThrowsAsync<RpcException>(async () => await call.ResponseAsync)).Status;
+        var status = (await Assert.ThrowsAsync<RpcException>(() => call.ResponseStream.MoveNext())).Status;
 
         var facts = (await acceptor.LookAsync())!;
         Assert.Equal(

@@ -26,7 +26,7 @@ public sealed class ReleasedDataTests
             await WriteAsync(tarFile, contents);
         }
 
-        await using var cluster = Place();
+        await using var cluster = Place(hasSpares: false);
         await DataTarball.ExtractAsync(tarFile, cluster);
         if (Version.Parse(version) >= FirstWithArchive)
         {
@@ -42,6 +42,21 @@ public sealed class ReleasedDataTests
         await cluster.ControlAsync("backup", "verify", "--archive", ArchiveOf(cluster));
     }
 
+    /// <summary>One node with all roles and one for each role with a disk, for the former keeps each in a folder of its own.</summary>
+    /// <param name="hasSpares">Whether a second proposer and client node are added, so that any node can restart.</param>
+    internal static ProcessCluster Place(bool hasSpares, params string[] settings)
+    {
+        const string AllRoles = "proposer,acceptor,learner,client";
+        var spares = hasSpares ? 1 : 0;
+        var nodes = new ClusterShape(Proposers: spares, Acceptors: 2, Learners: 1, Clients: 1 + spares).Place()
+            .Select(node => node.Name == "client1" ? node with { Name = "node1", Roles = AllRoles, HasDisk = true } : node);
+        var folder = Directory.CreateTempSubdirectory("paxos-released-").FullName;
+        return new ProcessCluster(
+            folder,
+            [.. nodes.Select(node => new NodePlace(node, "127.0.0.1", NodeUnderTest.Path))],
+            ["journalSegmentMebibytes: 4", "snapshotMebibytes: 1", $"archive: {folder}/{ArchiveFolder}", .. settings]);
+    }
+
     private static async Task AssertHoldsAsync(ProcessCluster cluster, string contents)
     {
         using var channel = Connect(cluster);
@@ -55,7 +70,7 @@ public sealed class ReleasedDataTests
     private static async Task WriteAsync(string tarFile, string contents)
     {
         // Without a cache, even a small store has value files.
-        await using var cluster = Place("valueCacheMebibytes: 0");
+        await using var cluster = Place(hasSpares: false, "valueCacheMebibytes: 0");
         cluster.StartMissing();
         await cluster.UntilReadyAsync();
         using var channel = Connect(cluster);
@@ -72,20 +87,6 @@ public sealed class ReleasedDataTests
         await File.WriteAllTextAsync(contents, await store.DescribeAsync());
         await Task.WhenAll(cluster.Nodes.Select(node => node.KillAsync()));
         await DataTarball.CreateAsync(tarFile, cluster, ArchiveOf(cluster));
-    }
-
-    // One node with all roles and one for each role with a disk, for a node with several roles keeps each in a folder of its own.
-    private static ProcessCluster Place(params string[] settings)
-    {
-        const string AllRoles = "proposer,acceptor,learner,client";
-        var nodes = new ClusterShape(Proposers: 1, Acceptors: 2, Learners: 1, Clients: 1).Place()
-            .Where(node => node.Roles != "proposer")
-            .Select(node => node.Roles == "client" ? node with { Name = "node1", Roles = AllRoles, HasDisk = true } : node);
-        var folder = Directory.CreateTempSubdirectory("paxos-released-").FullName;
-        return new ProcessCluster(
-            folder,
-            [.. nodes.Select(node => new NodePlace(node, "127.0.0.1", NodeUnderTest.Path))],
-            ["journalSegmentMebibytes: 4", "snapshotMebibytes: 1", $"archive: {folder}/{ArchiveFolder}", .. settings]);
     }
 
     private static string ArchiveOf(ProcessCluster cluster) => Path.Combine(DataTarball.RootOf(cluster), ArchiveFolder);

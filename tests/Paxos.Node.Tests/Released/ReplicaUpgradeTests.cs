@@ -46,9 +46,8 @@ public sealed class ReplicaUpgradeTests(ITestOutputHelper output) : IDisposable
             }
         }
 
-        await standby.UntilAsync("gossip has every upgrade", async () => await ListVersionsAsync(standby) is [_]);
+        await standby.UntilClusterVersionAsync("0.9");
         await RunAsync(standby, "replica", "fence", "--yes");
-        await standby.UntilClusterVersionAsync("0.8");
         await RunAsync(standby, "replica", "promote", "--yes");
         await AssertFollowsAsync(standby, primary);
         foreach (var (cluster, name) in new[] { (primary, "primary"), (standby, "standby") })
@@ -68,12 +67,6 @@ public sealed class ReplicaUpgradeTests(ITestOutputHelper output) : IDisposable
         var outcome = await Cli.CommandLine.RunAsync([$"--endpoints=127.0.0.1:{running.ClientPort}", Login, .. arguments]);
         Assert.True(outcome.ExitCode == 0, outcome.Output + outcome.Error);
         return outcome.Output;
-    }
-
-    private static async Task<List<string>> ListVersionsAsync(ProcessCluster cluster)
-    {
-        var reports = await Task.WhenAll(cluster.Nodes.Select(node => node.LookAsync()));
-        return [.. reports.SelectMany(it => it!.Document["members"]!.AsArray()).Select(member => (string)member!["version"]!).Distinct()];
     }
 
     private async Task AssertFollowsAsync(ProcessCluster source, ProcessCluster replica)

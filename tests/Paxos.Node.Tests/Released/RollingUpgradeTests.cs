@@ -1,5 +1,7 @@
+using System.Globalization;
 using System.Security.Cryptography;
 using System.Text.Json.Nodes;
+using System.Text.RegularExpressions;
 using Grpc.Core;
 using Paxos.Node.Tests.Archiving;
 using Paxos.Node.Tests.Disk;
@@ -12,13 +14,13 @@ namespace Paxos.Node.Tests.Released;
 
 [Collection(ProcessCollection.Name)]
 [Trait("Area", "node")]
-public sealed class RollingUpgradeTests(ITestOutputHelper output)
+public sealed partial class RollingUpgradeTests(ITestOutputHelper output)
 {
     private const string LastWithoutValueFiles = "0.4.0";
     private const string LastWithoutClusterVersion = "0.7.0";
 
     [Fact]
-    public async Task An_upgrade_from_the_last_release_fails_no_call_and_can_be_undone()
+    public async Task An_upgrade_from_the_last_release_fails_no_call_and_can_be_undone_until_its_last_node()
     {
         const int Count = 50;
         var last = await Releases.BuildNodeAsync(Releases.Last);
@@ -31,24 +33,25 @@ public sealed class RollingUpgradeTests(ITestOutputHelper output)
         await cluster.ControlAsync("backup", "now", "--wait");
         await using var leases = await HeldLeases.GrantAsync(cluster.Clients);
 
-        // A new client node meets old learners, a new uploader an old leader, and an old learner a new leader. Then all go back.
-        string[] rest = [.. cluster.Nodes.Select(node => node.Name).Where(name => name != "client1")];
-        (string Name, string Program, string[] Nodes)[] steps =
+        // A new client node meets old learners, a new uploader an old leader, and an old learner a new leader. Then each role goes back.
+        string[] reverted = ["learner1", "acceptor1", "proposer1"];
+        (string Name, string Program, string[] Nodes, string Version)[] steps =
         [
-            ("first", NodeUnderTest.Path, ["client1", "learner1"]),
-            ("most", NodeUnderTest.Path, [.. rest.Except(["learner1", "learner2"])]),
-            ("all", NodeUnderTest.Path, ["learner2"]),
-            ("back", last, ["client1"]),
-            ("down", last, rest),
+            ("first", NodeUnderTest.Path, ["client1", "learner1"], "0.8"),
+            ("most", NodeUnderTest.Path, [.. cluster.Nodes.Select(it => it.Name).Except(["client1", "learner1", "learner2"])], "0.8"),
+            ("back", last, ["client1", .. reverted], "0.8"),
+            ("all", NodeUnderTest.Path, ["client1", .. reverted, "learner2"], "0.9"),
         ];
         List<(DateTimeOffset Date, long Revision)> points = [await MarkPointInTimeAsync(cluster)];
-        foreach (var (name, program, nodes) in steps)
+        foreach (var (name, program, nodes, version) in steps)
         {
             await RollBesideLoadAsync(cluster, name, cluster.Clients[nodes.Contains("client1") ? 1 : 0], program, nodes);
             points.Add(await MarkPointInTimeAsync(cluster));
-            await cluster.UntilClusterVersionAsync("0.8");
+            await cluster.UntilClusterVersionAsync(version);
         }
 
+        await AssertRefusedAsync(cluster, cluster["acceptor1"], last);
+        await AssertRefusedAsync(cluster, cluster["learner1"], last);
         output.WriteLine($"{await leases.AssertHeldAsync(cluster.Clients[0])} renewals were acknowledged.");
         await LargeValues.CheckAsync(cluster.Clients[0], Count, round: 1);
         await cluster.ControlAsync("backup", "verify", "--archive", archive.Path);
@@ -61,40 +64,33 @@ public sealed class RollingUpgradeTests(ITestOutputHelper output)
         }
     }
 
-    [LongFact]
+    // The last release leaves a cluster that it has not founded at the cluster version 0.7.
+    [Fact]
     [Trait("Rule", "U3")]
-    public async Task A_release_below_the_cluster_version_stops_at_the_folders_and_leaves_them_whole()
+    public async Task A_cluster_at_the_initial_version_is_raised_during_its_upgrade_and_both_programs_make_the_same_snapshots()
     {
-        var older = await Releases.BuildNodeAsync(LastWithoutClusterVersion);
-        await using var cluster = new ProcessCluster(NodeUnderTest.Path, new ClusterShape(), "journalSegmentMebibytes: 4");
+        var last = await Releases.BuildNodeAsync(Releases.Last);
+        await using var cluster = ReleasedDataTests.Place(hasSpares: true);
+        await DataTarball.ExtractAsync(ReleasedVersion.PathOf(LastWithoutClusterVersion, "data.tar.gz"), cluster);
+        cluster.Nodes.ToList().ForEach(node => node.Program = last);
         cluster.StartMissing();
         await cluster.UntilReadyAsync();
-        await cluster.UntilClusterVersionAsync("0.8");
-        await LargeValues.WriteAsync(cluster.Clients[0], count: 5, round: 1);
+        var (first, second) = (cluster.Clients[0], cluster.Clients[1]);
+        var contents = await File.ReadAllTextAsync(ReleasedVersion.PathOf(LastWithoutClusterVersion, "data.txt"));
+        Assert.Equal(contents, await new SampleStore(first.Channel).DescribeAsync());
 
-        foreach (var node in new[] { cluster["acceptor1"], cluster["learner1"] })
-        {
-            await node.StopAsync();
-            var before = HashFiles(node);
-            node.Program = older;
-            node.Start();
+        await RollBesideLoadAsync(cluster, "first", first, NodeUnderTest.Path, ["learner1", "acceptor1", "client2"]);
+        await AssertSnapshotsAgreeAsync(cluster, "0.7");
 
-            Assert.Equal(2, await node.UntilEndedAsync());
-            Assert.Matches("format version 4.* up to 3", node.LogTail(5));
-            Assert.Equal(before, HashFiles(node));
-            output.WriteLine(node.LogTail(1));
-            node.Program = NodeUnderTest.Path;
-            node.Start();
-            await cluster.UntilReadyAsync(node);
-        }
+        // The restart of the other proposer makes the new one lead.
+        await RollBesideLoadAsync(cluster, "proposer", first, NodeUnderTest.Path, ["proposer1"]);
+        await RollBesideLoadAsync(cluster, "leader", second, last, ["node1"]);
+        await AssertSnapshotsAgreeAsync(cluster, "0.8");
 
-        await cluster["learner2"].KillAsync();
-        await LargeValues.CheckAsync(cluster.Clients[0], count: 5, round: 1);
-
-        static Dictionary<string, string> HashFiles(ClusterNode node) =>
-            Directory.EnumerateFiles(node.DataFolder, "*", SearchOption.AllDirectories)
-                .Where(path => Path.GetFileName(path) != "lock")
-                .ToDictionary(path => path, path => Convert.ToHexString(SHA256.HashData(File.ReadAllBytes(path))));
+        await RollBesideLoadAsync(cluster, "all", second, NodeUnderTest.Path, ["acceptor2", "node1"]);
+        await cluster.UntilClusterVersionAsync("0.9");
+        await cluster.ControlAsync("backup", "now", "--wait");
+        await cluster.ControlAsync("backup", "verify");
     }
 
     [LongFact]
@@ -149,6 +145,49 @@ public sealed class RollingUpgradeTests(ITestOutputHelper output)
 
         await Assert.ThrowsAsync<RpcException>(() => first.AppendAsync("plaintext"));
     }
+
+    private static async Task AssertRefusedAsync(ProcessCluster cluster, ClusterNode node, string older)
+    {
+        await node.StopAsync();
+        var before = HashFiles();
+        node.Program = older;
+        node.Start();
+
+        Assert.Equal(2, await node.UntilEndedAsync());
+        Assert.Contains("The cluster version is 0.9", node.LogTail(5), StringComparison.Ordinal);
+        Assert.Equal(before, HashFiles());
+        node.Program = NodeUnderTest.Path;
+        node.Start();
+        await cluster.UntilReadyAsync(node);
+
+        Dictionary<string, string> HashFiles() => Directory.EnumerateFiles(node.DataFolder, "*", SearchOption.AllDirectories)
+            .Where(path => Path.GetFileName(path) != "lock")
+            .ToDictionary(path => path, path => Convert.ToHexString(SHA256.HashData(File.ReadAllBytes(path))));
+    }
+
+    // The id of a snapshot is its slot and the hash of its bytes.
+    private static async Task AssertSnapshotsAgreeAsync(ProcessCluster cluster, string version)
+    {
+        await cluster.UntilClusterVersionAsync(version);
+        var from = (await cluster.LookAsync(cluster["learner1"])).AppliedTo;
+        List<(string Own, string Other)> pairs = [];
+        await cluster.UntilAsync("both learners have made a snapshot of one slot", async () =>
+        {
+            await new SampleStore(cluster.Clients[0].Channel).FillAsync();
+            pairs = [.. List("learner1").Join(List("node1"), it => it.Slot, it => it.Slot, (own, other) => (own.Hash, other.Hash))];
+            return pairs.Count > 0;
+        });
+
+        Assert.All(pairs, pair => Assert.Equal(pair.Own, pair.Other));
+        await cluster.UntilClusterVersionAsync(version);
+
+        IEnumerable<(ulong Slot, string Hash)> List(string name) => MadeSnapshot().Matches(cluster[name].Log)
+            .Select(match => (Slot: ulong.Parse(match.Groups[1].Value, CultureInfo.InvariantCulture), match.Groups[2].Value))
+            .Where(it => it.Slot > from);
+    }
+
+    [GeneratedRegex(@"saved the snapshot (\d+)#(\w+), \d+ chunks, made from its own store")]
+    private static partial Regex MadeSnapshot();
 
     private static async Task<(DateTimeOffset Date, long Revision)> MarkPointInTimeAsync(ProcessCluster cluster)
     {

@@ -40,14 +40,26 @@ public sealed class BatchTests
 
     // Snapshots and archives store sums of digests. The expected ones are from the reference implementations.
     [Theory]
-    [InlineData(7, "02020104", 0x88E8434620258F59UL)]
-    [InlineData(8, "03020104", 0x5C6F44743024FA5CUL)]
-    public void The_digest_of_each_kind_stays(byte minorVersion, string bytes, ulong digest)
+    [InlineData("02020104", 0x88E8434620258F59UL)]
+    [InlineData("03020104", 0x5C6F44743024FA5CUL)]
+    public void The_digest_of_each_kind_stays(string bytes, ulong digest)
     {
-        var batch = Batch.Of(1, [new PassTime()], new ClusterVersion(0, minorVersion));
+        var batch = Batch.Decode(Convert.FromHexString(bytes));
 
-        Assert.Equal(bytes, Convert.ToHexString(batch.Bytes.Span));
-        Assert.Equal(digest, Batch.Decode(batch.Bytes).Digest);
+        Assert.Equal([new PassTime()], batch.Commands);
+        Assert.Equal(digest, batch.Digest);
+    }
+
+    [Theory]
+    [InlineData("08")]
+    [InlineData("0C")]
+    public void The_kinds_of_commands_that_earlier_releases_wrote_are_read(string kind)
+    {
+        var batch = Batch.Of(0, [new Execute(new SessionId(4), 3, 2, Append("v"))]);
+
+        var read = Batch.Decode(Convert.FromHexString($"020001{kind}{Convert.ToHexString(batch.Bytes.Span[4..])}"));
+
+        Assert.Equal(batch, Batch.Of(0, read.Commands));
     }
 
     // The order of slots matters, and the hash of a part can be taken out of the whole.

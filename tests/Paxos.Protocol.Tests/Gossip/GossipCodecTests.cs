@@ -14,7 +14,7 @@ public class GossipCodecTests
         123_456,
         9,
         42,
-        new MemberHints(7, 2, new Ballot(2, 300, 5), new Slot(1_000_000), "Ready", "proposer1"));
+        new MemberHints(7, 2, new Ballot(2, 300, 5), new Slot(1_000_000), "proposer1"));
 
     private static readonly Member Second = First with
     {
@@ -74,6 +74,19 @@ public class GossipCodecTests
         Golden.Check("Paxos.Protocol.Tests/Gossip/messages.txt", string.Concat(lines));
     }
 
+    [Fact]
+    public void The_greeting_of_the_last_release_has_a_member_that_has_not_reported_yet()
+    {
+        var reader = new ByteReader(Convert.FromHexString(
+            "05096163636570746F72310103C0C40709020A686F7374313A373030300A686F7374313A383030300005302E312E3010325476"
+            + "98BADCFE2A07000000000000000200000002000000AC020500000000000000C0843D0552656164790970726F706F7365723100"));
+
+        var greeting = Assert.IsType<Exchange>(GossipCodec.Read(ref reader));
+
+        reader.ExpectEnd();
+        Assert.Equal(First with { HintsVersion = 0, Hints = MemberHints.None }, greeting.Sender);
+    }
+
     [Theory]
     [MemberData(nameof(Messages))]
     public void A_message_cut_at_any_byte_is_rejected(GossipMessage message)
@@ -121,7 +134,7 @@ public class GossipCodecTests
         { "must be at most 15. It is 16", new Ack(1, WithDetails(First.Details with { Roles = new(16) }), []) },
         { "A peer address", new Ack(1, WithDetails(First.Details with { PeerAddress = new string('a', 261) }), []) },
         { "A version must have", new Ack(1, WithDetails(First.Details with { Version = new string('a', 65) }), []) },
-        { "A condition must have", new Ack(1, WithFacts(First.Hints with { Condition = new string('a', 129) }), []) },
+        { "A leader's name must have", new Ack(1, WithFacts(First.Hints with { Leader = new string('a', 64) }), []) },
         { "at most 32 rumours. It has 33", new Ack(1, First, Enumerable.Repeat(new Rumour(First, ""), 33).ToList()) },
         { "at most 1024 rumours. It has 1025", new Exchange(First, Enumerable.Repeat(Rumours[0], 1_025).ToList()) },
         { "An accuser must have", new Ack(1, First, [new Rumour(First, new string('a', 64))]) },

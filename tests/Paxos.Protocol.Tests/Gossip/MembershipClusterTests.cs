@@ -298,7 +298,7 @@ public class MembershipClusterTests
         var network = new GossipNetwork(26);
         network.StartMany(20);
         network.RunUntil(network.AllSeeAllAlive, 5_000);
-        var facts = new MemberHints(7, 1, new Ballot(1, 2, 3), new Slot(99), "Ready", "member01");
+        var facts = new MemberHints(7, 1, new Ballot(1, 2, 3), new Slot(99), "member01");
 
         network["member09"].Membership.SetHints(facts);
 

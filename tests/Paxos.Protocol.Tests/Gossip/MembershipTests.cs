@@ -261,26 +261,26 @@ public class MembershipTests : MembershipFixture
     [Fact]
     public void Hints_change_their_version_only_when_they_change()
     {
-        var facts = MemberHints.None with { Condition = "Ready" };
+        var facts = MemberHints.None with { Applied = new(7) };
 
         Membership.SetHints(facts);
         Membership.SetHints(facts with { Leader = "" });
 
-        Assert.Equal((1UL, "Ready"), (Membership.Self.HintsVersion, Membership.Self.Hints.Condition));
-        Assert.Throws<ArgumentException>(() => Membership.SetHints(facts with { Condition = new string('x', 129) }));
+        Assert.Equal((1UL, facts), (Membership.Self.HintsVersion, Membership.Self.Hints));
+        Assert.Throws<ArgumentException>(() => Membership.SetHints(facts with { Leader = new string('x', 64) }));
     }
 
     [Fact]
     public void Older_hints_and_hints_of_an_earlier_incarnation_are_ignored()
     {
-        var newest = Alive("b") with { HintsVersion = 5, Hints = MemberHints.None with { Condition = "New" } };
-        var old = newest with { HintsVersion = 4, Hints = MemberHints.None with { Condition = "Old" } };
+        var newest = Alive("b") with { HintsVersion = 5, Hints = MemberHints.None with { Leader = "New" } };
+        var old = newest with { HintsVersion = 4, Hints = MemberHints.None with { Leader = "Old" } };
         Receive(new Ping(1, newest, []));
 
         Receive(new Ping(2, old, []));
         Receive(new Ping(3, old with { HintsVersion = 9, Details = Details("b", 99) }, []));
 
-        Assert.Equal("New", Membership.Find("b")!.Hints.Condition);
+        Assert.Equal("New", Membership.Find("b")!.Hints.Leader);
     }
 
     [Fact]

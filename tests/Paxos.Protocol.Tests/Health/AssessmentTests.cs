@@ -11,7 +11,7 @@ namespace Paxos.Protocol.Tests.Health;
 
 public sealed class AssessmentTests
 {
-    private const string Stalled = "DiskStalled 5 s";
+    private const string Stalled = "DiskStalled 5";
 
     [Theory]
     [Trait("Rule", "J1")]
@@ -88,9 +88,7 @@ public sealed class AssessmentTests
     [InlineData(5, 1)]
     public void A_broken_link_is_named_and_costs_one_spare_node(int count, int mayFail)
     {
-        var cut = LegacyHealth.Format(new() { Unreached = UnreachedPeers.Of(["n3"]) });
-
-        var it = Assess(new(Succeeds, Succeeds), [cut, .. Enumerable.Repeat("", count - 1)]);
+        var it = Assess(new(Succeeds, Succeeds), ["Unreached n3", .. Enumerable.Repeat("", count - 1)]);
 
         Assert.Equal((true, mayFail), (it.IsReady, it.Cluster.MayFail));
         Assert.Contains("n1 and n3", Assert.Single(it.Problems).Text, StringComparison.Ordinal);
@@ -103,7 +101,7 @@ public sealed class AssessmentTests
     [InlineData("Copying Copying", false, 0)]
     public void A_replica_is_ready_whatever_its_mode_allows(string state, bool reads, int problems)
     {
-        var it = Assess(new(Succeeds, Succeeds), $"Alive, Replica {state}", "", "");
+        var it = Assess(new(Succeeds, Succeeds), $"Replica {state}", "", "");
 
         Assert.Equal((true, reads, false, problems), (it.IsReady, it.ServesReads, it.ServesWrites, it.Problems.Count));
         Assert.NotEqual(ClusterMode.Primary, it.Mode);
@@ -116,7 +114,7 @@ public sealed class AssessmentTests
     public void Longer_timeouts_are_not_advised_if_most_say_that_only_the_leader_is_slow(string second, string third, bool isAdvised)
     {
         var it = Assess(
-            new(Succeeds, Succeeds), "Alive, Timings 2 - 500", $"Alive, {second}Timings 2 900 500", $"Alive, {third}Timings 2 900 500");
+            new(Succeeds, Succeeds), "Timings 2 - 500", $"{second}Timings 2 900 500", $"{third}Timings 2 900 500");
 
         Assert.Equal(isAdvised, it.Cluster.Sentence.Contains("election-minimum-milliseconds", StringComparison.Ordinal));
     }
@@ -190,9 +188,9 @@ public sealed class AssessmentTests
     // As n1 sees it, which leads. All members have all roles.
     private static Assessment Assess(CallEvidence? evidence, params string[] conditions)
     {
-        var details = new MemberDetails(RoleSet.All, "", "", "", "0.7.0", 1);
+        var details = new MemberDetails(RoleSet.All, "", "", "", "0.9.0", 1);
         var members = conditions
-            .Select(text => MemberHints.None with { Condition = text, Leader = "n1" })
+            .Select(text => MemberHints.None with { Health = SampleHealth.Of(text), Leader = "n1" })
             .Select((hints, index) => new Member($"n{index + 1}", details, 1, MemberState.Alive, 0, 0, 0, hints))
             .ToList();
         var facts = new ClusterFacts("n1", members, [.. members.Select(it => it.Name)], (members.Count / 2) + 1, HasLeader: true, []);

@@ -1,6 +1,5 @@
 using Paxos.Protocol.Replicating;
 using Paxos.Protocol.Store;
-using Paxos.Protocol.Store.Codecs;
 
 namespace Paxos.Protocol.Tests.Replicating;
 
@@ -121,7 +120,7 @@ public sealed class PartnerRulesTests
             {
                 Stage = ReplicaStage.Streaming,
                 SourceId = 2,
-                Term = LegacyReplica.MarkFailover(promotedTo)!.Term,
+                Term = FailoverMark.CreateCommand(promotedTo)!.Term,
                 IsDemotedByFailover = true,
                 Report = new() { Kind = SourceKind.Paxos, AwaitsPromotion = true },
             };

@@ -86,26 +86,6 @@ public sealed class SwitchRulesTests
         Assert.Equal(expected != "Detachment", plan.Mark is not null);
     }
 
-    [Theory]
-    [Trait("Rule", "U3")]
-    [InlineData(false, "", "0.8")]
-    [InlineData(false, "absent", "a fence raises the cluster version from 0.7 to 0.8, which needs every member: start n3, and repeat")]
-    [InlineData(false, "0.7.0", "a fence raises the cluster version from 0.7 to 0.8, which needs every member: upgrade n3 from 0.7.0,")]
-    [InlineData(true, "absent", "0.8")]
-    [InlineData(true, "0.7.0", "0.7")]
-    public void A_fence_needs_every_member_for_the_new_version_and_force_needs_none(bool isForced, string third, string expected)
-    {
-        VersionBlocker[] blockers = third == "" ? [] : [new("n3", third == "absent" ? null : third)];
-
-        var plan = new ReplicaPlan(isForced ? new ForcePromotion(99) : new RequestFence("")).AtVersion(ClusterVersion.Initial, blockers);
-
-        Assert.StartsWith(expected, plan.Command?.Version.ToString() ?? plan.Blocker, StringComparison.Ordinal);
-    }
-
-    [Fact]
-    public void An_absent_member_blocks_no_fence_once_the_version_has_risen() =>
-        Assert.False(new ReplicaPlan(new RequestFence("")).AtVersion(ClusterVersion.Newest, [new("n3", null)]).IsRefused);
-
     [Fact]
     public void A_url_that_several_members_advertise_stands_for_none()
     {

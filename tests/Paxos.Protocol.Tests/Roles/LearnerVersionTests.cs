@@ -16,7 +16,7 @@ public sealed class LearnerVersionTests
 
     [Theory]
     [InlineData("FF", "It is 255")]
-    [InlineData("2000091F00", "The cluster version is 0.9, and this program knows versions up to 0.8")]
+    [InlineData("20000A1F00", "The cluster version is 0.10, and this program knows versions up to 0.9")]
     public void A_learner_stops_at_an_operation_that_it_does_not_know(string hex, string reason)
     {
         var failure = Assert.Throws<UnsupportedFormatException>(() => Execute(Convert.FromHexString(hex)));
@@ -32,7 +32,7 @@ public sealed class LearnerVersionTests
         learner.Run(2, new RaiseClusterVersion(ClusterVersion.Initial));
         Assert.Equal(ClusterVersion.Newest, learner.Node.Store.Version);
 
-        Assert.Throws<UnsupportedFormatException>(() => learner.Run(3, new RaiseClusterVersion(new(0, 9))));
+        Assert.Throws<UnsupportedFormatException>(() => learner.Run(3, new RaiseClusterVersion(new(0, 10))));
     }
 
     [Fact]
@@ -55,9 +55,8 @@ public sealed class LearnerVersionTests
         Assert.InRange(admitted, 10_000, 29_000);
     }
 
-    // A client node of 0.7.0 refuses a message with more fields than it knows. One of 0.9.0 weighs writes itself.
+    // A client node of 0.9.0 weighs writes itself.
     [Theory]
-    [InlineData("0.7.0", false)]
     [InlineData("0.8.0", true)]
     [InlineData("0.9.0", false)]
     public void The_work_of_a_write_is_reported_only_to_a_client_node_that_needs_it(string version, bool isReported)

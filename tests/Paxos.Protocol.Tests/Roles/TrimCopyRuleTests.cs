@@ -3,6 +3,7 @@ using Paxos.Protocol.Gossip.Swim;
 using Paxos.Protocol.Log;
 using Paxos.Protocol.Proposing;
 using Paxos.Protocol.Roles;
+using Paxos.Testing.Roles;
 using static Paxos.Testing.Roles.RoleFixture;
 
 namespace Paxos.Protocol.Tests.Roles;
@@ -86,7 +87,7 @@ public sealed class TrimCopyRuleTests
         {
             foreach (var name in Enumerable.Range(1, count).Select(it => $"{prefix}{it}"))
             {
-                var hints = MemberHints.None with { Condition = condition };
+                var hints = MemberHints.None.Reporting(condition);
                 var member = new Member(name, Details(role), 1, MemberState.Alive, 0, 0, 0, hints);
                 membership.Receive(name, new ExchangeResponse(member, []));
             }

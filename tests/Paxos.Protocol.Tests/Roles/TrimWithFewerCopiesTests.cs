@@ -4,6 +4,7 @@ using Paxos.Protocol.Messages;
 using Paxos.Protocol.Nodes;
 using Paxos.Protocol.Proposing;
 using Paxos.Protocol.Roles;
+using Paxos.Testing.Roles;
 using static Paxos.Testing.Roles.RoleFixture;
 
 namespace Paxos.Protocol.Tests.Roles;
@@ -12,11 +13,11 @@ namespace Paxos.Protocol.Tests.Roles;
 [Trait("Rule", "T1")]
 public sealed class TrimWithFewerCopiesTests
 {
-    private const string Soon = "Alive, DiskFullIn 30 s";
+    private const string Soon = "DiskFullIn 30";
 
     [Theory]
     [InlineData(Soon, Soon, "Ready")]
-    [InlineData("NoSpace", "Alive, DiskFullIn 1 min", "Ready")]
+    [InlineData("NoSpace", "DiskFullIn 60", "Ready")]
     [InlineData(Soon, "Ready", null)]
     public void With_permission_one_copy_does_when_full_disks_would_leave_no_quorum(string first, string second, string? third)
     {
@@ -30,7 +31,7 @@ public sealed class TrimWithFewerCopiesTests
     [InlineData(false, 12_000, "NoSpace", "NoSpace", "NoSpace")]
     [InlineData(true, 9_000, "NoSpace", "NoSpace", "NoSpace")]
     [InlineData(true, 12_000, Soon, "Ready", "Ready")]
-    [InlineData(true, 12_000, "Alive, DiskFullIn 2 min", "Alive, DiskFullIn 1 h", "Alive, DiskFullIn 10 min")]
+    [InlineData(true, 12_000, "DiskFullIn 120", "DiskFullIn 3600", "DiskFullIn 600")]
     [InlineData(true, 12_000, "Ready", null, null)]
     public void Otherwise_nothing_is_trimmed(bool isAllowed, int milliseconds, string first, string? second, string? third)
     {
@@ -64,7 +65,7 @@ public sealed class TrimWithFewerCopiesTests
         foreach (var (name, condition) in AcceptorNames.Zip(conditions).Where(pair => pair.Second is not null))
         {
             var details = new MemberDetails(RoleSet.Of(Role.Acceptor), $"{name}:1", "", "", "test", 99);
-            var member = new Member(name, details, 1, MemberState.Alive, 0, 0, 0, MemberHints.None with { Condition = condition! });
+            var member = new Member(name, details, 1, MemberState.Alive, 0, 0, 0, MemberHints.None.Reporting(condition!));
             context.Membership.Receive(name, new ExchangeResponse(member, []));
         }
 

@@ -190,6 +190,7 @@ public sealed class SnapshotCodecTests
     [Theory]
     [InlineData(7, 2u)]
     [InlineData(8, 9u)]
+    [InlineData(9, 9u)]
     public void The_cluster_version_comes_back_and_only_a_raised_one_needs_the_new_format(byte minor, uint format)
     {
         var machine = Machine(3);

@@ -62,8 +62,8 @@ public sealed class AccessCheckTests
         new ApplyChanges([], false, true), new CopyLeases([new(1, 0)], true), new CopyCompaction(2),
         new ReadKeySummaries(default, 1), new ReadRecentKeys(), new ReadExistingKeys([]), new RequestResync(1, 9),
         new StageDifference(0, []), new ApplyDifference(1, 9),
-        new RecordStandby(new(PromotionKind.Start, 1, 1), new("", 2)) { Version = ClusterVersion.Newest },
-        new SetPartnerWait(0, true) { Version = ClusterVersion.Newest }, new CopyHistory(default) { Version = ClusterVersion.Newest },
+        new RecordStandby(new(PromotionKind.Start, 1, 1), new("", 2)),
+        new SetPartnerWait(0, true), new CopyHistory(default),
         new CopyUsers(new(new(2, 0, default), [], []), "", "", IsLast: true, default),
     ];
 
@@ -163,8 +163,6 @@ public sealed class AccessCheckTests
         var store = StoreWith();
 
         Assert.Equal("failed PermissionDenied", Line(store.Read(Range("m").By(Ann))));
-        Assert.Equal("failed PermissionDenied", Line(store.Read(new AdvanceOperation(100).By(Ann))));
-        Assert.Equal("compacted 5", Line(store.Read(new AdvanceOperation(100).By(Root))));
         Assert.Equal("failed Malformed", Line(store.Read(new DisableAuthOperation().By(Root))));
     }
 

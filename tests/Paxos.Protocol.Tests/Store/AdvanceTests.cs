@@ -49,16 +49,6 @@ public class AdvanceTests
         Assert.Equal(KeyValueStore.FirstRevision, store.Revision);
     }
 
-    // So a client node learns whether a learner understands it.
-    [Fact]
-    public void As_a_read_it_changes_nothing_and_succeeds()
-    {
-        var store = new KeyValueStore();
-
-        Assert.IsType<CompactedResult>(store.Read(new AdvanceOperation(1_000)));
-        Assert.Equal(KeyValueStore.FirstRevision, store.Revision);
-    }
-
     [Fact]
     public void Store_built_from_an_export_continues_from_there()
     {

@@ -1,5 +1,4 @@
 using Paxos.Protocol.Encoding;
-using Paxos.Protocol.Log;
 using Paxos.Protocol.Store;
 using Paxos.Protocol.Store.Codecs;
 using static Paxos.Testing.Store.StoreTexts;
@@ -119,20 +118,6 @@ public class OperationCodecTests
     public void Bytes_that_are_not_an_operation_are_rejected(string hex)
     {
         Assert.ThrowsAny<EncodingException>(() => OperationCodec.Decode(Convert.FromHexString(hex)));
-    }
-
-    // Learners before 0.4.0 know operations up to kind 21, and stop at a command above kind 7.
-    [Theory]
-    [MemberData(nameof(Encodings))]
-    [Trait("Rule", "U3")]
-    public void An_operation_that_older_learners_do_not_know_is_in_a_command_at_which_they_stop(Operation operation, string hex)
-    {
-        var batch = Batch.Of(0, [new Execute(new SessionId(1), 1, 1, OperationCodec.Encode(operation))]);
-
-        var decoded = Assert.IsType<Execute>(Assert.Single(Batch.Decode(batch.Bytes).Commands));
-
-        Assert.Equal(hex, Convert.ToHexString(decoded.Payload.Span));
-        Assert.Equal(decoded.Payload.Span[0] > 21 ? 8 : 2, batch.Bytes.Span[3]);
     }
 
     // The stack is no place for what a stranger may send.

@@ -137,5 +137,5 @@ public sealed class PromotionTests
     private void Feed(FeederCommand command) => Assert.True(Run(command with { Epoch = store.Replica.Epoch }).IsAccepted);
 
     private ReplicaResult Run(ReplicaOperation operation) =>
-        Assert.IsType<ReplicaResult>(store.Apply(operation with { Version = ClusterVersion.Newest }));
+        Assert.IsType<ReplicaResult>(store.Apply(operation));
 }

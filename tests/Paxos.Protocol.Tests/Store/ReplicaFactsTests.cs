@@ -1,7 +1,9 @@
 using Paxos.Protocol.Encoding;
 using Paxos.Protocol.Lifecycle;
+using Paxos.Protocol.Log;
 using Paxos.Protocol.Store;
 using Paxos.Protocol.Store.Codecs;
+using Paxos.Protocol.Store.Formats;
 
 namespace Paxos.Protocol.Tests.Store;
 
@@ -30,21 +32,39 @@ public sealed class ReplicaFactsTests
     [Theory]
     [InlineData(7)]
     [InlineData(8)]
-    public void Every_fact_survives_the_encodings_of_both_versions(byte minor)
+    public void Every_fact_of_the_state_survives_the_encodings_of_both_versions(byte minor)
     {
         var version = new ClusterVersion(0, minor);
-        ReplicaOperation[] commands =
-        [
-            new RequestFence("http://west:1") { Options = Options },
-            new ReportProgress("east", Report),
-            new ChangeStage(ReplicaStage.Checking, 1, ReplicaStage.Fencing, 2, "", Report),
-            new DemoteSource(1, "west", FailoverTerm) { IsFailover = true },
-        ];
 
         Assert.Equal((State, version), Transmit(State, version) is var result ? (result.State, result.Version) : default);
-        Assert.All(commands.Select(it => it with { Version = version }), it => Assert.Equal(it, Transmit(it)));
-        Assert.True(Transmit(LoginLock.Create(new byte[32]) with { Version = version }) is CopyUsers { Locks: true, AfterUser: "" });
     }
+
+    [Fact]
+    public void Every_fact_of_a_command_survives_and_is_read_from_the_initial_version()
+    {
+        var report = Report with { FenceDeadline = null, Members = "http://east:1,#77" };
+        var stage = new ChangeStage(ReplicaStage.Checking, 1, ReplicaStage.Fencing, 2, "", Report);
+        (ReplicaOperation Command, ReplicaOperation Stored)[] commands =
+        [
+            (new RequestFence("http://west:1") { Options = Options }, new RequestFence("http://west:1,#10000 1 1")),
+            (new ReportProgress("east", Report), new ReportProgress("east", report)),
+            (stage, stage with { Report = report }),
+            (new DemoteSource(1, "west", FailoverTerm) { IsFailover = true }, new DemoteSource(1, "west", FailoverTerm)),
+        ];
+        var login = LoginLock.Create(new byte[32]);
+        var behind = new string('\uffff', 256);
+        var storedLogin = login with { Locks = false, AfterRole = behind, AfterUser = behind, Copied = new(ulong.MaxValue, 0) };
+
+        Assert.All(commands, it => Assert.Equal([it.Command, it.Command], [Transmit(it.Command), InitialReplica.Unpack(it.Stored)]));
+        Assert.All(
+            [Transmit(login), InitialReplica.Unpack(storedLogin)], it => Assert.True(it is CopyUsers { Locks: true, AfterUser: "" }));
+    }
+
+    // A source of 0.8.0 with an absent member would respond with its state instead, which looks like a page without leases.
+    [Fact]
+    public void Reads_and_fences_of_a_source_ask_for_no_cluster_version() => Assert.All<Operation>(
+        [new ReadReplicaState(), new ReadLeaseGrants(1), new DemoteSource(1, "west", 2), new ResumeSource(1, 2)],
+        it => Assert.Equal((null, it), (new Execute(default, 1, 1, OperationCodec.Encode(it)).Version, Transmit(it))));
 
     [Fact]
     public void The_records_of_who_may_write_survive_the_numbered_fields()
@@ -70,17 +90,16 @@ public sealed class ReplicaFactsTests
         ];
 
         Assert.Equal(state, Transmit(state, ClusterVersion.Newest).State);
-        Assert.All(commands.Select(it => it with { Version = ClusterVersion.Newest }), it => Assert.Equal(it, Transmit(it)));
+        Assert.All(commands, it => Assert.Equal(it, Transmit(it)));
     }
 
     [Fact]
-    public void The_initial_version_has_the_values_that_the_last_release_wrote()
+    public void The_initial_version_has_the_values_that_its_release_wrote()
     {
-        var packed = LegacyReplica.Pack(State);
+        var packed = ReadStored(State);
 
         Assert.Equal(("http://west:1,#10000 1 1", "http://east:1,#77"), (packed.OwnUrls, packed.Report.Members));
         Assert.Equal((-1, -40, new CopiedUsers(ulong.MaxValue, 0)), (packed.CopyRestarts, packed.Fault!.Revision, packed.Users));
-        Assert.Equal(new string('\uffff', 256), ((CopyUsers)LegacyReplica.Pack(LoginLock.Create(new byte[32]))).AfterUser);
     }
 
     // Learners of both versions must write the same snapshot, whatever was stored.
@@ -90,9 +109,9 @@ public sealed class ReplicaFactsTests
     [InlineData("a,#01")]
     [InlineData("a,#x,#1")]
     [InlineData(",#5")]
-    public void The_adapter_changes_no_stored_text(string text)
+    public void The_initial_version_changes_no_stored_text(string text)
     {
-        var packed = LegacyReplica.Pack(LegacyReplica.Unpack(new ReplicaState { OwnUrls = text, Report = new() { Members = text } }));
+        var packed = ReadStored(InitialReplica.Unpack(new ReplicaState { OwnUrls = text, Report = new() { Members = text } }));
 
         Assert.Equal((text, text), (packed.OwnUrls, packed.Report.Members));
     }
@@ -100,7 +119,7 @@ public sealed class ReplicaFactsTests
     [Fact]
     public void With_numbered_fields_no_text_sign_or_term_stands_for_a_fact()
     {
-        var lookalike = LegacyReplica.Pack(State) with
+        var lookalike = ReadStored(State) with
         {
             FenceOptions = FenceOptions.Default,
             IsLocked = false,
@@ -111,6 +130,13 @@ public sealed class ReplicaFactsTests
         };
 
         Assert.Equal(lookalike, Transmit(lookalike, ClusterVersion.Newest).State);
+    }
+
+    // The fixed fields of the initial version, read as those of a later one whose only numbered field is the default timeout.
+    private static ReplicaState ReadStored(ReplicaState state)
+    {
+        var reader = new ByteReader(new ByteWriter().ReplicaState(state, ClusterVersion.Initial).Facts(ReplicaState.Initial).Finish());
+        return reader.ReplicaState(ClusterVersion.NumberedFields);
     }
 
     private static Operation Transmit(Operation operation) =>

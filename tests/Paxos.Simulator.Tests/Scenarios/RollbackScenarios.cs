@@ -26,8 +26,9 @@ public sealed class RollbackScenarios
 
         // acceptor3 gets no proposals, and no learner hears of the write: only two disks have it.
         cluster.Lose(envelope => envelope is { Message: Accept, To.Name: "acceptor3" } || envelope.Message is Learn);
+        var before = cluster.World.Checkers.Log.Count;
         cluster.Write("second");
-        cluster.RunUntil(() => cluster.World.Checkers.Log.Count == 3, "it is chosen");
+        cluster.RunUntil(() => cluster.World.Checkers.Log.Count == before + 1, "it is chosen");
         cluster.RunUntil(() => Knows(cluster, "acceptor3", disk), "acceptor3 was told of acceptor2's disk");
         PutBack(cluster, "acceptor2");
         cluster.World.Find("acceptor1")!.Crash();

@@ -1,4 +1,5 @@
 using Paxos.Protocol;
+using Paxos.Protocol.Encoding;
 using Paxos.Protocol.Messages;
 using Paxos.Protocol.Nodes;
 using Paxos.Protocol.Roles;
@@ -30,6 +31,12 @@ internal sealed class ScenarioCluster : IDisposable
         {
             HasValueFiles = options?.Values.SeparationThresholdBytes == 0,
         };
+        foreach (var process in World.Processes)
+        {
+            // The cluster version then rises when the cluster is founded, and takes no slot in the middle of a scenario.
+            process.Version = $"{ClusterVersion.Newest}.0";
+        }
+
         World.Network.Custody = Take;
         World.Replied += (client, reply) => replies.Add((new NodeId(client, Role.Client), reply));
     }

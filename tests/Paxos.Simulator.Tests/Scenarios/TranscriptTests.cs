@@ -48,6 +48,7 @@ public sealed class TranscriptTests
     public void The_leader_dies()
     {
         using var cluster = ScenarioCluster.Running(Small);
+        cluster.World.Faults = cluster.World.Faults with { LinkLossNoticed = 1 };
         cluster.Run(500);
 
         var transcript = Record(cluster, () =>

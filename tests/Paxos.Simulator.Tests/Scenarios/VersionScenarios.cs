@@ -1,7 +1,6 @@
 using Paxos.Protocol.Encoding;
 using Paxos.Protocol.Gossip;
-using Paxos.Protocol.Log;
-using Paxos.Protocol.Roles;
+using Paxos.Protocol.Reports;
 using Paxos.Simulator.Health;
 
 namespace Paxos.Simulator.Tests.Scenarios;
@@ -9,9 +8,13 @@ namespace Paxos.Simulator.Tests.Scenarios;
 [Trait("Rule", "U3")]
 public sealed class VersionScenarios : IDisposable
 {
+    private const string Previous = "0.8.0";
+    private const string Newest = "0.9.0";
+
     private readonly ScenarioCluster cluster = new(Topology.Apart(proposers: 1, acceptors: 3, learners: 2, clients: 1));
 
-    private IEnumerable<ClusterVersion?> Known => cluster.World.Processes.Select(process => process.Membership!.ClusterVersion);
+    private IEnumerable<ClusterVersion?> Known =>
+        cluster.World.Processes.Where(process => process.IsUp).Select(process => process.Membership!.ClusterVersion);
 
     public void Dispose() => cluster.Dispose();
 
@@ -19,7 +22,7 @@ public sealed class VersionScenarios : IDisposable
     public void A_new_cluster_starts_at_the_newest_version_and_every_disk_remembers_it()
     {
         Start(older: null);
-        cluster.RunUntil(() => Known.All(version => version == ClusterVersion.Newest), "every member knows the version");
+        UntilRaised();
         cluster.Run(500);
 
         foreach (var process in cluster.World.Processes)
@@ -39,56 +42,85 @@ public sealed class VersionScenarios : IDisposable
     [InlineData("learner2")]
     [InlineData("client1")]
     [InlineData("proposer1")]
-    public void One_older_member_keeps_the_version_and_its_upgrade_does_not_raise_it(string older)
+    public void One_older_member_keeps_the_previous_version_and_its_upgrade_raises_it(string older)
     {
         Start(older);
-        Assert.Equal([$"upgrade {older} from 0.7.0"], FindBlockers());
+        AssertStays();
 
-        Restart(older, "0.8.0");
+        Restart(older, Newest);
+
+        UntilRaised();
         Write();
-        cluster.RunUntil(() => FindBlockers().Count == 0, "gossip has the upgrade");
-        cluster.Run(3_000);
-
-        Assert.All(Known, version => Assert.Equal(ClusterVersion.Initial, version));
     }
 
     [Theory]
-    [InlineData(null, true)]
-    [InlineData("client1", false)]
-    public void Batches_are_hashed_with_XXH3_once_the_version_has_risen(string? older, bool isRaised)
+    [InlineData("acceptor3")]
+    [InlineData("learner2")]
+    public void An_upgraded_member_that_is_absent_keeps_the_version_until_it_returns(string absent)
     {
-        Start(older);
-        var version = isRaised ? ClusterVersion.Newest : ClusterVersion.Initial;
-        cluster.RunUntil(() => cluster.World.Find("proposer1")!.Membership!.ClusterVersion == version, "the leader knows the version");
-        var log = cluster.World.Checkers.Log;
-        var before = log.Prefix;
+        Start(older: "client1");
+        cluster.World.Find(absent)!.Crash();
 
-        Write();
+        Restart("client1", Newest);
+        AssertStays();
 
-        Assert.True(log.Prefix > before);
-        Assert.Equal(isRaised ? BatchKind.CommandsWithXxHash : BatchKind.Commands, (BatchKind)log.Find(log.Prefix)!.Bytes.Span[0]);
+        cluster.World.Find(absent)!.Start();
+        UntilRaised();
     }
 
     [Fact]
-    public void An_absent_member_is_named()
+    public void A_member_that_has_not_started_since_all_were_down_keeps_the_version()
+    {
+        Start(older: "learner2");
+        foreach (var process in cluster.World.Processes)
+        {
+            process.Crash();
+        }
+
+        foreach (var process in cluster.World.Processes.Where(process => process.Name != "learner2"))
+        {
+            process.Start();
+        }
+
+        AssertStays();
+    }
+
+    [Fact]
+    public void A_last_member_that_fails_soon_after_its_upgrade_can_go_back()
     {
         Start(older: "learner2");
 
-        cluster.World.Find("learner2")!.Crash();
-        cluster.World.Find("acceptor3")!.Crash();
-        cluster.Run(20_000);
+        Restart("learner2", Newest);
+        cluster.Run(3_000);
+        Restart("learner2", Previous);
 
-        Assert.Equal(["start acceptor3", "start learner2"], FindBlockers());
+        AssertStays();
     }
 
     [Fact]
-    public void An_older_client_node_of_a_raised_cluster_gets_no_response_and_is_named()
+    public void A_last_member_that_is_not_ready_keeps_the_version()
+    {
+        Start(older: "learner2");
+        Restart("learner2", Newest);
+        var membership = cluster.World.Find("learner2")!.Membership!;
+
+        membership.SetHints(MemberHints.None with { Health = new() { Conditions = new([new(NodeCondition.CatchingUp)]) } });
+        AssertStays();
+
+        membership.SetHints(MemberHints.None);
+        UntilRaised();
+    }
+
+    [Theory]
+    [InlineData(null, "0.8.0")]
+    [InlineData("learner2", "0.7.0")]
+    public void A_client_node_that_is_too_old_gets_no_response_and_is_named(string? older, string program)
     {
         var claims = new Claims(cluster.World, syncMilliseconds: 0);
-        Start(older: null);
-        cluster.RunUntil(() => Known.All(version => version == ClusterVersion.Newest), "every member knows the version");
+        Start(older);
+        cluster.RunUntil(() => Known.All(it => it == (older is null ? ClusterVersion.Newest : ClusterVersion.Previous)), "all know it");
 
-        Restart("client1", "0.7.0");
+        Restart("client1", program);
         cluster.Run(3_000);
         var write = cluster.Write("late");
         cluster.Run(5_000);
@@ -101,7 +133,7 @@ public sealed class VersionScenarios : IDisposable
     {
         foreach (var process in cluster.World.Processes)
         {
-            process.Version = process.Name == older ? "0.7.0" : "0.8.0";
+            process.Version = process.Name == older ? Previous : Newest;
         }
 
         cluster.World.StartAll();
@@ -122,9 +154,12 @@ public sealed class VersionScenarios : IDisposable
         cluster.RunUntil(() => cluster.IsDone(write), "a write is answered");
     }
 
-    private List<string> FindBlockers() =>
-    [
-        .. VersionBlocker.FindAll(cluster.World.Find("learner1")!.Membership!.Members, cluster.Node<Learner>("learner1").Configuration!)
-            .Select(blocker => blocker.ToString()),
-    ];
+    private void UntilRaised() => cluster.RunUntil(() => Known.All(it => it == ClusterVersion.Newest), "every member knows the version");
+
+    private void AssertStays()
+    {
+        cluster.Run(30_000);
+        Write();
+        Assert.All(Known, version => Assert.Equal(ClusterVersion.Previous, version));
+    }
 }

@@ -60,7 +60,6 @@ internal sealed class Traffic
     /// <exception cref="ViolationException">A response or a learner's state is not what the log explains.</exception>
     public void CheckHistory()
     {
-        BatchKindChecker.Check(world.Checkers.Log);
         var replay = new LogReplay(world.Checkers.Log, world.Options.SessionTimeToLiveMilliseconds);
         var entries = users is null ? Book.Entries : CheckRights(replay);
         entries = quotas is null ? entries : new QuotaChecker(world.Counters).Check(entries, replay, world.Learners());
@@ -71,7 +70,6 @@ internal sealed class Traffic
 
     private IReadOnlyList<HistoryEntry> CheckRights(LogReplay replay)
     {
-        CommandKindChecker.Check(world.Checkers.Log);
         var rights = new RightsChecker(world.Counters);
         var rest = rights.Check(Book.Entries, replay);
         foreach (var learner in world.Learners())

@@ -56,15 +56,6 @@ internal sealed class ClientNode
     public NodeMode Mode => NodeMode.Of(
         Feeder, process.NodeOf(Role.Learner) as Learner, process.Membership!, IsOpen, isRootPending: false, site.Manifest.HasSourceLogin);
 
-    /// <summary>Whether the last command was refused only because a member has the older version.</summary>
-    public bool AdvisesUpgrade { get; private set; }
-
-    /// <summary>Whether the cluster version may rise, as far as this node knows.</summary>
-    public bool MayRaiseVersion => !Programs.IsOlder(process) && Blockers is [];
-
-    private IReadOnlyList<VersionBlocker> Blockers =>
-        VersionBlocker.FindAll(process.Membership!.Members, site.World.Checkers.Configurations[^1]);
-
     /// <summary>The feeder starts anew after a while, with the loss of all that it knew. The roles of its process run on.</summary>
     public void Restart(long afterMilliseconds, Func<FeederOptions, FeederOptions>? reconfigure = null)
     {
@@ -74,7 +65,6 @@ internal sealed class ClientNode
         (link, loop) = CreateFeeder();
         loop.FrozenUntil = old.FrozenUntil;
         Feeder.Members = process.Membership!.Members;
-        Feeder.MayRaiseVersion = MayRaiseVersion;
         loop.Start(afterMilliseconds);
     }
 
@@ -128,7 +118,6 @@ internal sealed class ClientNode
     /// <summary>Runs a command of <c>paxosctl replica</c>.</summary>
     public Outcome Run(OwnerCommand command)
     {
-        AdvisesUpgrade = false;
         var isOpenToAnybody = command == OwnerCommand.Reinitialize && Feeder is { Closure: not null, Known.State.Fault: not null };
         var read = Call(new ReadReplicaState(), RequestKind.LinearizableRead);
         if (read is not ReplicaResult known)
@@ -137,16 +126,13 @@ internal sealed class ClientNode
             return read is null ? Outcome.Unknown : Outcome.Refused;
         }
 
-        var draft = Plan(command, known);
-        while (draft.IsEarly && IsOpen)
+        var plan = Plan(command, known);
+        while (plan.IsEarly && IsOpen)
         {
             region.Agenda.Run(1_000);
-            draft = Plan(command, known);
+            plan = Plan(command, known);
         }
 
-        var blockers = Blockers;
-        var plan = Programs.IsOlder(process) ? draft : draft.AtVersion(known.Version, blockers);
-        AdvisesUpgrade = plan.IsRefused && !draft.IsRefused && blockers.Any(blocker => blocker.IsRunning);
         if (plan.IsRefused)
         {
             region.Note($"{site.Name} says: {plan.Blocker}");
@@ -275,7 +261,6 @@ internal sealed class ClientNode
 
         if (hasOpened)
         {
-            Feeder.MayRaiseVersion = MayRaiseVersion;
             loop.Refresh();
         }
         else if (process.NodeOf(Role.Client)!.NotReadyReason.Length == 0)

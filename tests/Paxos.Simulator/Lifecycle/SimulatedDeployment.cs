@@ -106,7 +106,7 @@ internal sealed class SimulatedDeployment(Region region) : IDeployment
                 ((EtcdSite)region.Sites[site]).Alarms.Clear();
                 return Outcome.Done;
             default:
-                return RunAtClient(At(site), command);
+                return At(site).PickClient()?.Run(command) ?? Outcome.Refused;
         }
     }
 
@@ -180,22 +180,6 @@ internal sealed class SimulatedDeployment(Region region) : IDeployment
         {
             throw new ViolationException("durability", $"{site} uses revision {revision}, which {jumpedRevisions[revision]} has used");
         }
-    }
-
-    private Outcome RunAtClient(ClusterSite cluster, OwnerCommand command)
-    {
-        var node = cluster.PickClient();
-        var outcome = node?.Run(command) ?? Outcome.Refused;
-        if (node is not { AdvisesUpgrade: true })
-        {
-            return outcome;
-        }
-
-        cluster.World.Programs!.UpgradeAll();
-        region.Agenda.Run(5_000);
-        return cluster.PickClient() is { } upgraded && upgraded.Run(command) is var repeated && !upgraded.AdvisesUpgrade
-            ? repeated
-            : throw new ViolationException("advice", $"all nodes of {cluster.Name} are upgraded, and none takes the command");
     }
 
     private byte[] ValueOf(int key) =>

@@ -180,9 +180,8 @@ internal sealed class SourceLink(Region region, ClusterSite own, ClientNode call
         }
 
         var (operation, kind) = Translate(call);
-        var mayRun = operation is not ReplicaOperation it || it.Version <= cluster.Store.Version
-            || (node.MayRaiseVersion && !cluster.RefusesRaise);
-        operation = mayRun ? operation : new ReadReplicaState();
+        var isIgnored = operation is ReplicaOperation { HasFacts: true } && cluster is { RefusesRaise: true, State.History.Last: null };
+        operation = isIgnored ? new ReadReplicaState() : operation;
         node.Serve(Login, operation, kind, result => respond(Complete(cluster, node, call, result)));
     }
 

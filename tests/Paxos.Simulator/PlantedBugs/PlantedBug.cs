@@ -138,7 +138,6 @@ internal enum PlantedBug
     ChangesHideAccessVersion,
     StaleLearnerServesUser,
     ResendDropsCaller,
-    UsersInOlderCommandKind,
 
     // Votes that are only in the journal.
     EvictsUnchosenVotes,

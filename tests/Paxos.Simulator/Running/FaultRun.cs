@@ -1,3 +1,4 @@
+using Paxos.Protocol.Encoding;
 using Paxos.Simulator.Applications;
 using Paxos.Simulator.Checkers;
 using Paxos.Simulator.Faults;
@@ -70,6 +71,7 @@ internal sealed class FaultRun : Simulation
         RunUntil(() => workload.Waiting == 0, () => $"these get no reply: {Book.DescribeOutstanding()}");
         ending.HealRest();
         RunUntil(() => World.Topology.Spares == 0 || nemesis.Administrator.IsDone, nemesis.Administrator.Describe);
+        FinishUpgrade();
         RunUntil(() => World.Learners().All(learner => learner.Store.FirstLeaseEnd is null), () => "some lease does not end");
         watchers.DeadlineMax = 800;
         RunUntil(() => watchers.HaveEverything, watchers.Describe);
@@ -81,6 +83,15 @@ internal sealed class FaultRun : Simulation
         if (!isDistant)
         {
             ending.LetOneLie();
+        }
+    }
+
+    private void FinishUpgrade()
+    {
+        if (World.Programs is { } programs && World.Processes.All(process => process.IsUp))
+        {
+            programs.UpgradeAll();
+            RunUntil(() => World.Learners().All(it => it.Store.Version == ClusterVersion.Newest), () => "the cluster version stays");
         }
     }
 

@@ -23,7 +23,6 @@ internal sealed class PeerAccess(NodeOptions options, AuditLog audit, MemberAdmi
     /// <summary>For each method, the roles of which the caller's certificate needs one.</summary>
     public static IReadOnlyDictionary<string, string[]> Rules { get; } = new Dictionary<string, string[]>(StringComparer.Ordinal)
     {
-        ["/paxos.v1.Peer/Frames"] = NodeRoles,
         ["/paxos.v1.Peer/PacedFrames"] = NodeRoles,
         ["/paxos.v1.Admin/GetStatus"] = AdminRoles,
         ["/paxos.v1.Admin/HandOver"] = AdminRoles,

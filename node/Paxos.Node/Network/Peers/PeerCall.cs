@@ -10,16 +10,18 @@ namespace Paxos.Node.Network.Peers;
 /// <param name="ClusterId">0 if it knows no cluster, or does not tell.</param>
 internal sealed record StreamReceiver(string? Name, ulong ClusterId)
 {
-    private const string FeaturesHeader = "paxos-features";
     private const string ClusterHeader = "paxos-cluster";
 
+    // The only header by which 0.8.0 shows that it has accepted a stream.
+    private const string LegacyHeader = "paxos-features";
+
     /// <returns>Null if these are not the headers of an accepted stream.</returns>
-    public static StreamReceiver? Read(Metadata headers) => headers.GetValue(FeaturesHeader) is null ? null : new(
+    public static StreamReceiver? Read(Metadata headers) => (headers.Get(ClusterHeader) ?? headers.Get(LegacyHeader)) is null ? null : new(
         headers.GetValue(PeerConnection.ReceiverHeader),
         ulong.TryParse(headers.GetValue(ClusterHeader), NumberStyles.HexNumber, CultureInfo.InvariantCulture, out var id) ? id : 0);
 
     public static Metadata Write(string name, ulong clusterId) =>
-        [new(FeaturesHeader, "1"), new(PeerConnection.ReceiverHeader, name), new(ClusterHeader, $"{clusterId:x16}")];
+        [new(PeerConnection.ReceiverHeader, name), new(ClusterHeader, $"{clusterId:x16}")];
 }
 
 /// <summary>A connection to a peer, and the call on it that carries frames and their receipts.</summary>

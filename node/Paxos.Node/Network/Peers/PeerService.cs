@@ -33,17 +33,8 @@ internal sealed partial class PeerService(
     ILogger<PeerService> logger,
     MemberAdmission? members = null) : Peer.PeerBase
 {
-    public override async Task<FramesEnd> Frames(IAsyncStreamReader<Frame> requestStream, ServerCallContext context)
-    {
-        await ReceiveAsync(requestStream, receipts: null, context);
-        return new FramesEnd();
-    }
-
-    public override Task PacedFrames(
-        IAsyncStreamReader<Frame> requestStream, IServerStreamWriter<Receipt> responseStream, ServerCallContext context) =>
-        ReceiveAsync(requestStream, responseStream, context);
-
-    private async Task ReceiveAsync(IAsyncStreamReader<Frame> frames, IServerStreamWriter<Receipt>? receipts, ServerCallContext context)
+    public override async Task PacedFrames(
+        IAsyncStreamReader<Frame> requestStream, IServerStreamWriter<Receipt> responseStream, ServerCallContext context)
     {
         Frame? lastFrame = null;
         var fragments = new Reassembly(WireMapping.MessageBytesMax);
@@ -62,14 +53,14 @@ internal sealed partial class PeerService(
             // The sender considers the stream open when it receives these.
             await context.WriteResponseHeadersAsync(StreamReceiver.Write(self.Name, clusterIdFilter.ClusterId));
             var hasOtherToken = CheckToken(context);
-            while (await frames.MoveNext(cancellation.Token))
+            while (await requestStream.MoveNext(cancellation.Token))
             {
-                var frame = frames.Current;
+                var frame = requestStream.Current;
                 WireMapping.CheckHead(frame);
                 senderCheck?.Check(frame);
-                if (frame.WantsReceipt && receipts is not null)
+                if (frame.WantsReceipt)
                 {
-                    await ConfirmAsync(receipts, cancellation.Token);
+                    await ConfirmAsync(responseStream, cancellation.Token);
                 }
 
                 WireMapping.JoinFragments(frame, fragments);

@@ -302,7 +302,6 @@ internal sealed class StatusReporter : INodeStatusSource, ITickObserver
             Roles = [.. options.Roles.Select(NodeOptions.NameOf)],
             Version = ProgramVersion.Text,
             ClusterVersion = membership.ClusterVersion?.ToString(),
-            VersionBlockers = facts.Configuration is { } known ? VersionBlocker.FindAll(members, known) : [],
             ClusterId = $"{facts.Configuration?.ClusterId ?? 0:x16}",
             ClusterName = options.Tls.ClusterName == TlsOptions.DefaultClusterName ? "" : options.Tls.ClusterName,
             Epoch = facts.Configuration?.Epoch ?? 0,

@@ -188,19 +188,10 @@ internal sealed class SourceCalls(SourceConnection source, SourceIdentity target
     private async Task<string> CheckWayBackAsync(CheckWayBack check)
     {
         var request = new Protos.CheckSuccessorRequest { ClientUrls = { EtcdMembers.Split(check.OwnUrls) }, ClusterId = target.OwnId };
-        try
-        {
-            var client = new Protos.Replica.ReplicaClient(source.Channel);
-            var response = await source.CallAsync(call => client.CheckSuccessorAsync(request, call));
-            check.LacksSetting = response.LacksReplicaOf;
-            check.RestoresItself = response.RestoresItself;
-            return SourceException.ToDetail(response.Failure);
-        }
-        catch (RpcException failure) when (failure.StatusCode == StatusCode.Unimplemented)
-        {
-            // A source of 0.6.0 cannot try it. The fence itself does not need the way back.
-            return "";
-        }
+        var response = await source.CallAsync(call => new Protos.Replica.ReplicaClient(source.Channel).CheckSuccessorAsync(request, call));
+        check.LacksSetting = response.LacksReplicaOf;
+        check.RestoresItself = response.RestoresItself;
+        return SourceException.ToDetail(response.Failure);
     }
 
     private Task<AlarmResponse> SetAlarmAsync(SetSourceAlarm alarm)

@@ -27,7 +27,7 @@ internal sealed partial class EventLog(EventCounters counters, EventHistory hist
         var values = message.Values;
 
         // These events can flood the log: any node can send bad frames, and without a leader a client node switches learners every second.
-        if (roleEvent is ForeignFrameDropped or ForbiddenMessageDropped or LearnerChosen)
+        if (roleEvent is ForeignFrameDropped or ForbiddenMessageDropped or OutdatedNodeIgnored or LearnerChosen)
         {
             if (!throttle.TryEnter(name, out var suppressed))
             {

@@ -44,6 +44,9 @@ internal sealed record EventMessage(LogLevel Level, int Id, string Template, par
         ForbiddenMessageDropped dropped => new(
             Warning, 1012, "{Role}: dropped {Kind} from {From}, whose role never sends that message. ({Suppressed} more not logged.)",
             role, dropped.Kind, dropped.From),
+        OutdatedNodeIgnored node => new(
+            Warning, 1014, "{Role}: ignoring {Name}, which runs {Program}. Upgrade it to {Needed}. ({Suppressed} more not logged.)",
+            role, node.Name, node.Program, node.Needed),
         AcceptorChangeProposed change => new(
             Information, 1009, "{Role}: proposing new acceptors {Configuration}, because {Why}.", role, change.Next, change.Reason),
         ConfigurationLearned learned => new(Information, 1010, "{Role}: the acceptors are {Configuration}.", role, learned.Configuration),

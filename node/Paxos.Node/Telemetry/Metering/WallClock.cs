@@ -24,7 +24,7 @@ internal sealed class WallClock(TimeProvider time)
     private Instant MonotonicNow => new((long)time.GetElapsedTime(startedAt).TotalMilliseconds);
 
     /// <summary>Records a reading of a peer's clock.</summary>
-    /// <param name="date">The peer's Unix time in milliseconds, from its response to a ping; 0 from a node before 0.6.0.</param>
+    /// <param name="date">The peer's Unix time in milliseconds, from its response to a ping; 0 if it has none.</param>
     public void Observe(string name, long date, TimeSpan roundTrip)
     {
         if (date > 0)

@@ -88,6 +88,10 @@ public sealed class Membership
     /// <summary>The highest cluster version that a disk, a learner or a member has shown this process; null if none has.</summary>
     internal ClusterVersion? ClusterVersion => outbox.ClusterVersion;
 
+    /// <summary>The oldest program that may take part: that of the cluster version, if it works beside this one.</summary>
+    internal ClusterVersion OldestProgram =>
+        ClusterVersion is { } known && known > Encoding.ClusterVersion.Previous ? known : Encoding.ClusterVersion.Previous;
+
     private bool HasLeft => table.Self.State == MemberState.Left;
 
     /// <summary>The member with this name, or null.</summary>
@@ -239,8 +243,8 @@ public sealed class Membership
     internal void LearnClusterVersion(ClusterVersion version) =>
         outbox.ClusterVersion = ClusterVersion > version ? ClusterVersion : version.RequireKnown();
 
-    /// <summary>Whether a member's program is older than the cluster version.</summary>
-    internal bool IsOutdated(string name) => table.Find(name)?.Program < (ClusterVersion ?? Encoding.ClusterVersion.Initial);
+    /// <summary>Whether a member's program is older than <see cref="OldestProgram"/>.</summary>
+    internal bool IsOutdated(string name) => table.Find(name)?.Program < OldestProgram;
 
     /// <summary>Whether a member is known, and its program is not that version or an older one.</summary>
     internal bool RunsProgramAfter(string name, ClusterVersion version) => table.Find(name) is { } peer && !(peer.Program <= version);

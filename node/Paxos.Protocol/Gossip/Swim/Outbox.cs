@@ -45,14 +45,7 @@ internal sealed class Outbox(MemberTable table, RumourQueue rumours, GossipOptio
         return taken;
     }
 
-    // Gossip is not stored, so it need not wait for the cluster version. That is how a node learns the version at all.
-    private void Add(string to, GossipMessage message)
-    {
-        var hasFields = KnowsFields(table.Self) && KnowsFields(table.Find(to));
-        messages.Add(new GossipEnvelope(to, hasFields ? message with { HasFields = true, ClusterVersion = ClusterVersion } : message));
-
-        static bool KnowsFields(Peer? peer) => peer?.Program >= Encoding.ClusterVersion.NumberedFields;
-    }
+    private void Add(string to, GossipMessage message) => messages.Add(new(to, message with { ClusterVersion = ClusterVersion }));
 
     private Member Self() => table.Self.ToMember(now);
 

@@ -117,9 +117,9 @@ public static class OperationCodec
 
     private static ByteWriter EncodeReplica(ReplicaOperation operation, Caller? caller, ByteWriter writer)
     {
-        if (operation.Version > ClusterVersion.Initial)
+        if (operation.HasFacts)
         {
-            operation.Version.Write(writer.Kind(OperationKind.AtVersion));
+            ClusterVersion.NumberedFields.Write(writer.Kind(OperationKind.AtVersion));
         }
 
         if (caller is not null)

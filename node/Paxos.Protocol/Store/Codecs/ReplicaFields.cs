@@ -1,5 +1,6 @@
 using System.Diagnostics;
 using Paxos.Protocol.Encoding;
+using Paxos.Protocol.Store.Formats;
 using static Paxos.Protocol.Encoding.ByteReader;
 
 namespace Paxos.Protocol.Store.Codecs;
@@ -7,13 +8,12 @@ namespace Paxos.Protocol.Store.Codecs;
 /// <summary>Encodes the operations, results and state of replica clusters.</summary>
 internal static class ReplicaFields
 {
-    public static ByteWriter ReplicaOperation(this ByteWriter writer, ReplicaOperation operation) => HasFacts(operation.Version)
-        ? writer.FixedFields(operation).Facts(operation)
-        : writer.FixedFields(LegacyReplica.Pack(operation));
+    public static ByteWriter ReplicaOperation(this ByteWriter writer, ReplicaOperation operation) =>
+        operation.HasFacts ? writer.FixedFields(operation).Facts(operation) : writer.FixedFields(operation);
 
     public static ReplicaOperation ReplicaOperation(this ref ByteReader reader, ClusterVersion version) => HasFacts(version)
-        ? reader.FixedOperation().With(NumberedFields.Read(ref reader)) with { Version = version }
-        : LegacyReplica.Unpack(reader.FixedOperation());
+        ? reader.FixedOperation().With(NumberedFields.Read(ref reader))
+        : InitialReplica.Unpack(reader.FixedOperation());
 
     public static ByteWriter ReplicaResult(this ByteWriter writer, ReplicaResult result)
     {
@@ -53,12 +53,29 @@ internal static class ReplicaFields
         };
 
     public static ByteWriter ReplicaState(this ByteWriter writer, ReplicaState state, ClusterVersion version) =>
-        HasFacts(version) ? writer.FixedFields(state).Facts(state) : writer.FixedFields(LegacyReplica.Pack(state));
+        HasFacts(version) ? writer.FixedFields(state).Facts(state) : writer.FixedFields(Pack(state));
 
     public static ReplicaState ReplicaState(this ref ByteReader reader, ClusterVersion version) =>
-        HasFacts(version) ? reader.FixedState().With(NumberedFields.Read(ref reader)) : LegacyReplica.Unpack(reader.FixedState());
+        HasFacts(version) ? reader.FixedState().With(NumberedFields.Read(ref reader)) : InitialReplica.Unpack(reader.FixedState());
 
     private static bool HasFacts(ClusterVersion version) => version >= ClusterVersion.NumberedFields;
+
+    // Sessions record results, and snapshots are compared by their hashes. So while a learner applies slots of the initial cluster
+    // version, it must write the bytes of every other learner that has applied them. This is the exact reverse of InitialReplica.Unpack.
+    private static ReplicaState Pack(ReplicaState state) => state with
+    {
+        CopyRestarts = state.IsResynchronized ? InitialReplica.ResynchronizedMark : state.CopyRestarts,
+        Users = state.IsLocked ? InitialReplica.LockedMark : state.Users,
+        OwnUrls = state.FenceOptions is var it && it != FenceOptions.Default
+            ? Join(state.OwnUrls, it.TimeoutMilliseconds, it.Promotes ? 1 : 0, it.AllowsUnreachable ? 1 : 0)
+            : state.OwnUrls,
+        Report = state.Report is { FenceDeadline: { } deadline } report
+            ? report with { Members = Join(report.Members, deadline) }
+            : state.Report,
+        Fault = state.Fault is { ApprovedRevision: > 0 } fault ? fault with { Revision = -fault.ApprovedRevision } : state.Fault,
+    };
+
+    private static string Join(string urls, params long[] numbers) => urls + InitialReplica.NumbersSeparator + string.Join(' ', numbers);
 
     private static ByteWriter FixedFields(this ByteWriter writer, ReplicaOperation operation) => operation switch
     {

@@ -174,13 +174,6 @@ public sealed class KeyValueStore
             return Run(operation, readBudget, long.MaxValue).GetResult();
         }
 
-        // As a read, a revision bump changes nothing. Client nodes of 0.7.0 send it to test that a learner supports it.
-        if (Caller.Unwrap(operation) is (var caller, AdvanceOperation advance))
-        {
-            return OperationRules.Check(advance) ?? access.FindRefusal(caller, advance, ClusterTime)
-                ?? (OperationResult)new CompactedResult(Revision);
-        }
-
         return new FailedResult(StoreError.Malformed, $"A read must change nothing. It is a {operation.GetType().Name}.");
     }
 

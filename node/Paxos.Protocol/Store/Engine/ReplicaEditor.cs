@@ -143,7 +143,7 @@ internal sealed class ReplicaEditor
         Rewinds = State.Rewinds,
     };
 
-    // The revision of the last copy still lacks its deletions. Version 0.7.0 forgets which one that is.
+    // The revision of the last copy still lacks its deletions. A log of the initial cluster version forgets which one that is.
     private ReplicaState ChangeRole(ReplicaStage stage) => store.Version < ClusterVersion.NumberedFields
         ? Enter(stage)
         : Enter(stage) with { BaseRevision = State.BaseRevision, IsResynchronized = State.IsResynchronized };

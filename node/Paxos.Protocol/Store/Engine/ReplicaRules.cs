@@ -1,5 +1,3 @@
-using Paxos.Protocol.Encoding;
-
 namespace Paxos.Protocol.Store.Engine;
 
 /// <summary>
@@ -91,8 +89,6 @@ public static class ReplicaRules
 
     private static bool IsWellFormed(ReplicaOperation operation) => operation switch
     {
-        // An older learner would skip them.
-        RecordStandby or SetPartnerWait or CopyHistory when operation.Version < ClusterVersion.NumberedFields => false,
         RecordStandby it => it.Standby.Url.Length <= UrlsLengthMax,
         ReadKeyDigest it => it.KeysMax > 0,
         ReadKeySummaries it => it.KeysMax > 0,

@@ -79,10 +79,10 @@ public sealed class NodeIdentityTests(TlsNodes nodes) : IClassFixture<TlsNodes>
 
     [Theory]
     [InlineData(Orders, "operator", $"GetStatus HandOver {Changes} Plan {Saves} Save Read")]
-    [InlineData(Orders, "client", $"Frames PacedFrames GetStatus HandOver {Changes} Plan {Saves} {OfNodes} GetNodeTop AskStore")]
-    [InlineData(Orders, "proposer", $"Frames PacedFrames {Changes} {Reads} {OfNodes} AskStore")]
-    [InlineData(Orders, "acceptor", $"Frames PacedFrames {Changes} {Reads} {OfNodes} AskStore")]
-    [InlineData(Orders, "learner", $"Frames PacedFrames GetAcceptors {Reads} {OfNodes} AskStore")]
+    [InlineData(Orders, "client", $"PacedFrames GetStatus HandOver {Changes} Plan {Saves} {OfNodes} GetNodeTop AskStore")]
+    [InlineData(Orders, "proposer", $"PacedFrames {Changes} {Reads} {OfNodes} AskStore")]
+    [InlineData(Orders, "acceptor", $"PacedFrames {Changes} {Reads} {OfNodes} AskStore")]
+    [InlineData(Orders, "learner", $"PacedFrames GetAcceptors {Reads} {OfNodes} AskStore")]
     [InlineData(Orders, "auditor", "")]
     [InlineData("billing", "operator", "")]
     public async Task A_role_reaches_its_methods_of_the_peer_port_and_no_others(string ofCluster, string role, string expected)

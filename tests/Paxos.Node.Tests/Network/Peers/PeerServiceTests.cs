@@ -42,7 +42,7 @@ public sealed class PeerServiceTests
     public async Task The_receiver_reports_that_the_sender_is_gone()
     {
         await using var port = await PeerPort.StartAsync();
-        using (var call = port.Client.Frames())
+        using (var call = port.Client.PacedFrames())
         {
             await call.RequestStream.WriteAsync(FrameOf("p1"));
             port.Take();
@@ -99,7 +99,7 @@ public sealed class PeerServiceTests
         var reported = new TaskCompletionSource<string>(TaskCreationOptions.RunContinuationsAsynchronously);
         await using var port = await PeerPort.StartAsync();
         await using var second = port.LinksOf("p1", onDuplicateName: address => reported.TrySetResult(address));
-        using var first = port.Client.Frames();
+        using var first = port.Client.PacedFrames();
         await first.RequestStream.WriteAsync(FrameOf("p1"));
         port.Take();
 
@@ -114,7 +114,7 @@ public sealed class PeerServiceTests
     {
         await using var port = await PeerPort.StartAsync();
         await using var elsewhere = port.LinksOf("p1");
-        using (var call = port.Client.Frames())
+        using (var call = port.Client.PacedFrames())
         {
             await call.RequestStream.WriteAsync(FrameOf("p1"));
             port.Take();
@@ -176,7 +176,7 @@ public sealed class PeerServiceTests
         port.ClusterIdFilter.SetClusterId(0xa);
         var frame = FrameOf("p1", clusterId: 0xb);
         frame.Parcels[0].Message = ByteString.CopyFrom(MessageCodec.Encode(new IdentityRequest(1)));
-        using var call = port.Client.Frames();
+        using var call = port.Client.PacedFrames();
 
         await call.RequestStream.WriteAsync(frame);
 
@@ -211,7 +211,7 @@ public sealed class PeerServiceTests
         await using var port = await PeerPort.StartAsync(envelopesMax: 1);
         var frame = FrameOf("p1");
         frame.Parcels.Add(frame.Parcels[0]);
-        using var call = port.Client.Frames();
+        using var call = port.Client.PacedFrames();
 
         await call.RequestStream.WriteAsync(frame);
         var first = port.Take();
@@ -224,9 +224,9 @@ public sealed class PeerServiceTests
 
     private static async Task<Status> ReadRejectionAsync(PeerPort port, Frame frame)
     {
-        using var call = port.Client.Frames();
+        using var call = port.Client.PacedFrames();
         await call.RequestStream.WriteAsync(frame);
-        return (await Assert.ThrowsAsync<RpcException>(async () => await call.ResponseAsync)).Status;
+        return (await Assert.ThrowsAsync<RpcException>(() => call.ResponseStream.MoveNext())).Status;
     }
 
     private static Frame FrameOf(string sender, ulong clusterId = 0)

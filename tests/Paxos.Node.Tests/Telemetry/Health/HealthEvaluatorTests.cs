@@ -3,6 +3,7 @@ using Paxos.Protocol;
 using Paxos.Protocol.FlowControl;
 using Paxos.Protocol.Gossip;
 using Paxos.Protocol.Health;
+using Paxos.Testing.Roles;
 
 namespace Paxos.Node.Tests.Telemetry.Health;
 
@@ -77,7 +78,7 @@ public sealed class HealthEvaluatorTests
         "serves reads only: 1 of 3 acceptors can write, 2 needed; free space on the disk of acceptor1 or acceptor2")]
     [InlineData(
         "acceptor1 acceptor2",
-        "DiskStalled 10 s",
+        "DiskStalled 10",
         "serves reads only: 1 of 3 acceptors can write, 2 needed; "
             + "check the stalled disk of acceptor1 (no response for 10 s) or acceptor2 (no response for 10 s)")]
     [InlineData(
@@ -105,10 +106,9 @@ public sealed class HealthEvaluatorTests
         "does not serve: the alarm CORRUPT is active; if a restored folder is being loaded, wait for the load to clear it; "
             + "otherwise compare the learners with paxosctl endpoint hashkv before you disarm it")]
     [InlineData("proposer1", "TrimBlocked", "serves, and 1 may fail")]
-    [InlineData("proposer1", "AWordOfALaterVersion", "serves, and 1 may fail")]
     public void Conditions_that_members_report_count(string names, string condition, string sentence)
     {
-        var facts = Change(Healthy, names, member => member with { Hints = member.Hints with { Condition = condition } });
+        var facts = Change(Healthy, names, member => member with { Hints = member.Hints.Reporting(condition) });
         facts = facts with { Writes = WriteVerdict.Of(facts.Members.Select(CapacityMapping.FromMember), facts.Acceptors, facts.Quorum) };
 
         Assert.Equal(sentence, HealthEvaluator.Evaluate(facts).Sentence);
@@ -121,7 +121,7 @@ public sealed class HealthEvaluatorTests
     public void Different_reasons_have_different_remedies(string condition)
     {
         var facts = Change(Healthy, "acceptor1", member => member with { State = MemberState.Dead });
-        facts = Change(facts, "acceptor2", member => member with { Hints = member.Hints with { Condition = condition } });
+        facts = Change(facts, "acceptor2", member => member with { Hints = member.Hints.Reporting(condition) });
 
         Assert.Equal(
             "does not serve: no majority, 1 of 3 acceptors, 2 needed; start acceptor1, or bring back the data folder of acceptor2",
@@ -134,7 +134,7 @@ public sealed class HealthEvaluatorTests
     [InlineData(false, "does not serve: no majority, 1 of 3 acceptors, 2 needed; wait for acceptor1 or acceptor2")]
     public void A_leader_shows_that_a_quorum_has_started_whatever_gossip_still_says(bool hasLeader, string sentence)
     {
-        var facts = Change(Healthy, "acceptor1 acceptor2", member => member with { Hints = member.Hints with { Condition = "Starting" } });
+        var facts = Change(Healthy, "acceptor1 acceptor2", member => member with { Hints = member.Hints.Reporting("Starting") });
 
         Assert.Equal(sentence, HealthEvaluator.Evaluate(facts with { HasLeader = hasLeader }).Sentence);
     }
@@ -143,7 +143,7 @@ public sealed class HealthEvaluatorTests
     public void With_stalled_disks_no_leader_is_elected()
     {
         var facts = Change(
-            Healthy, "acceptor1 acceptor2", member => member with { Hints = member.Hints with { Condition = "DiskStalled 5 s" } });
+            Healthy, "acceptor1 acceptor2", member => member with { Hints = member.Hints.Reporting("DiskStalled 5") });
 
         Assert.StartsWith(
             "does not serve: no majority, 1 of 3 acceptors, 2 needed; check the stalled disk of acceptor1",
@@ -159,7 +159,7 @@ public sealed class HealthEvaluatorTests
     [Fact]
     public void A_forming_cluster_names_the_absent_nodes()
     {
-        var facts = Change(Healthy, "acceptor1 acceptor2", member => member with { Hints = member.Hints with { Condition = "Forming" } });
+        var facts = Change(Healthy, "acceptor1 acceptor2", member => member with { Hints = member.Hints.Reporting("Forming") });
         facts = facts with { Members = [.. facts.Members.Where(member => member.Name != "acceptor3")] };
 
         Assert.Equal(
@@ -236,5 +236,5 @@ public sealed class HealthEvaluatorTests
         0,
         0,
         0,
-        MemberHints.None with { Condition = "Ready" });
+        MemberHints.None);
 }

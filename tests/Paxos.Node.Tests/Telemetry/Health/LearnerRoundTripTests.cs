@@ -9,7 +9,7 @@ namespace Paxos.Node.Tests.Telemetry.Health;
 public sealed class LearnerRoundTripTests
 {
     [Theory]
-    [InlineData("measured", "Alive, Timings - 1 500", "p", true)]
+    [InlineData("measured", "Timings - 1 500", "p", true)]
     [InlineData("measured", "CatchingUp", "p", false)]
     [InlineData("measured", "Diverged", "p", false)]
     [InlineData("measured", "Ready", "", false)]
@@ -18,7 +18,7 @@ public sealed class LearnerRoundTripTests
     {
         var meters = new NodeMeters();
         meters.ForPeer("measured").RecentRoundTrip.Add(TimeSpan.FromMilliseconds(1));
-        var hints = MemberHints.None with { Condition = condition, Leader = leader };
+        var hints = MemberHints.None with { Health = SampleHealth.Of(condition), Leader = leader };
         var member = RoleFixture.Context(name, Role.Learner).Membership.Self with { Hints = hints };
 
         Assert.Equal(expected, LearnerRoundTrip.Find(member, meters) is not null);

@@ -1,6 +1,7 @@
 using Paxos.Protocol;
 using Paxos.Protocol.Gossip;
 using Paxos.Protocol.Health;
+using Paxos.Testing.Roles;
 
 namespace Paxos.Node.Tests.Telemetry.Health;
 
@@ -16,11 +17,11 @@ internal static class SampleTimings
 
     private static Member Member(string name, string timings) => new(
         name,
-        new MemberDetails(RoleSet.All, "", "", "", "0.6.0", 1),
+        new MemberDetails(RoleSet.All, "", "", "", "0.9.0", 1),
         1,
         timings.EndsWith("dead", StringComparison.Ordinal) ? MemberState.Dead : MemberState.Alive,
         0,
         0,
         0,
-        MemberHints.None with { Condition = timings == "old" ? "Ready" : $"Alive, Timings {timings}", Leader = "n1" });
+        MemberHints.None with { Health = SampleHealth.Of(timings == "old" ? "" : $"Timings {timings}"), Leader = "n1" });
 }

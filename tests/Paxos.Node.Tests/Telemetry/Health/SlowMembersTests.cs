@@ -15,7 +15,6 @@ public sealed class SlowMembersTests
     [InlineData("2 - -, 2 1 -, 2 200 -", "; slow link to the leader from n3 (round trip 200 ms)")]
     [InlineData("2 - -, 2 210 -, 2 200 -", "; slow links from all nodes to the leader n1 (round trip 200 ms or more)")]
     [InlineData("2 - -, 300 1 -, 2 200 -", "; slow disk on n2 (sync 300 ms); slow link to the leader from n3 (round trip 200 ms)")]
-    [InlineData("NaN - -, -5 Infinity -, 1e9 x", "")]
     [InlineData("2 - -, 2 1 -, 700 1 - 42", "; slow disk on n3 (sync 700 ms)")]
     public void The_summary_names_the_slow_disk_or_link(string timings, string expected)
     {

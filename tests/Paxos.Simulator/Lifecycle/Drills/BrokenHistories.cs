@@ -1,4 +1,3 @@
-using Paxos.Protocol.Encoding;
 using Paxos.Protocol.FlowControl;
 using Paxos.Protocol.Replicating;
 using Paxos.Protocol.Store;
@@ -198,9 +197,7 @@ internal sealed class BrokenHistories(Region region, ReplicaJudge judge, Replica
 
     private void SetCapacity(StoreCapacity capacity) => replica.Nodes.ForEach(node => node.Feeder.Capacity = capacity);
 
-    // The initial cluster version cannot record the proof that the source has kept its disks.
-    private bool NeedsConsent(ClusterSite cluster) => !region.Feeders.ResyncsWithoutProof
-        && (region.At(cluster.State.Source) is EtcdSite || cluster.Store.Version == ClusterVersion.Initial);
+    private bool NeedsConsent(ClusterSite cluster) => !region.Feeders.ResyncsWithoutProof && region.At(cluster.State.Source) is EtcdSite;
 
     // A resynchronization ends the feeder's epoch, and the next claim would interrupt a fence.
     private void AwaitNewFeeder()

@@ -119,7 +119,6 @@ internal sealed class ReplicaAdmin(Region region, ReplicaJudge judge, ReplicaCli
         var node = region.Pick(cluster.Nodes);
         var known = node.ReadState()!;
         var plan = known.State.IsReplica ? decide(node, known) : new ReplicaPlan(null, "not a replica");
-        plan = plan.AtVersion(known.Version, blockers: []);
         if (plan.Command is not null)
         {
             region.Call(region.StoreLatencyMax, isWrite: true, done => Apply(node, plan, done), _ => { });
