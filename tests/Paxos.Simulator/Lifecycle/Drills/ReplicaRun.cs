@@ -56,7 +56,7 @@ internal sealed class ReplicaRun : ISeededRun
         var source = judge.Owner;
         Prepare(source);
         region.TimeoutRate = region.Pick(0, 0.01, 0.03, 0.1);
-        var promotes = source is ClusterSite || region.Random.Chance(0.4);
+        var promotes = source is ClusterSite { RefusesRaise: false } || region.Random.Chance(0.4);
         var count = Math.Min(region.Random.Next(30, region.Pick(100, 400)), region.Scenario.Options.OperationsMax);
         for (; Operations < count; Operations++)
         {
