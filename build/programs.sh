@@ -111,7 +111,7 @@ program_sources() {
         printf '%s\n' cli swarm/Paxos.Swarm{,.Rollout} node/Paxos.{Api,Backup,Protocol}
         printf '%s\n' operator/Paxos.{Operator.Api,Operator.Planning,Kubernetes}
         ;;
-      paxos-operator) printf '%s\n' operator node/Paxos.Api node/Paxos.Protocol/Gossip/FeatureVersions.cs ;;
+      paxos-operator) printf '%s\n' operator node/Paxos.Api ;;
     esac
   done
 }

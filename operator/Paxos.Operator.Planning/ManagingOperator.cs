@@ -36,9 +36,7 @@ public static class ManagingOperator
 
     private static readonly TimeSpan ConfirmationInterval = TimeSpan.FromMinutes(30);
 
-    /// <summary>
-    /// Returns the managing operator from the status; null if there is none. Operators up to 0.1.0 do not write their name.
-    /// </summary>
+    /// <summary>Returns the managing operator from the status; null if there is none.</summary>
     public static string? FromStatus(string? keptBy) => string.IsNullOrEmpty(keptBy) ? null : keptBy.Split(RequestSuffix)[0];
 
     /// <summary>Returns the value that an operator on standby writes to the status.</summary>

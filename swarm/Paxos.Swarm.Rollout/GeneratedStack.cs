@@ -32,8 +32,7 @@ internal static class GeneratedStack
         certificates.Remember(stack);
         if (cluster.Spec.Auth.Enabled && former is null)
         {
-            var state = VersionSettings.HasModes(cluster.Spec.Version) ? "admits only root" : "has no authentication";
-            context.WriteWarning($"warning: a stack file cannot create users. A new cluster {state} until you run: paxosctl "
+            context.WriteWarning("warning: a stack file cannot create users. A new cluster admits only root until you run: paxosctl "
                 + $"swarm deploy -f {ShellWord.Quote(access.Resource)}");
         }
 

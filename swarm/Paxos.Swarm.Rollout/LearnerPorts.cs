@@ -21,8 +21,7 @@ internal sealed class LearnerPorts(DockerCli docker, StackAccess access, SwarmHo
 
     private static readonly TimeSpan StatusTimeout = TimeSpan.FromSeconds(10);
 
-    private readonly StackService? local = services.FirstOrDefault(service =>
-        service.Task.Host == hosts.LocalId && VersionSettings.HasModes(service.LabelOf(ClusterLabels.Version) ?? ""));
+    private readonly StackService? local = services.FirstOrDefault(service => service.Task.Host == hosts.LocalId);
 
     public bool HasWay => local is not null;
 

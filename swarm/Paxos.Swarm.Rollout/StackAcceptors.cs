@@ -29,10 +29,10 @@ internal sealed class StackAcceptors(CommandContext context, DockerCli docker, S
 
     /// <summary>Returns false without changes if no leader is reachable and the deployment does not need one.</summary>
     /// <exception cref="CommandFailure">A change is refused, needs a leader, or does not end in time.</exception>
-    public async Task<bool> TryRunAsync(StackAccess access, string version, bool allowDowntime, CancellationToken cancellationToken)
+    public async Task<bool> TryRunAsync(StackAccess access, bool allowDowntime, CancellationToken cancellationToken)
     {
         using var members = new StackMembers(context, Difference.Services, Hosts, access);
-        var leader = await members.AskLeaderAsync(version, cancellationToken);
+        var leader = await members.AskLeaderAsync(cancellationToken);
         if (Plan(Difference, leader, allowDowntime) is not { } changes)
         {
             return false;
@@ -143,11 +143,6 @@ internal sealed class StackAcceptors(CommandContext context, DockerCli docker, S
         if (request.Replace.Count > 0 || !state.HasNames(request.Names))
         {
             var decided = await leader.ChangeAsync(state, request, wait.Timeout, cancellationToken);
-            if (state.Epoch == 0)
-            {
-                wait.Report(AcceptorsOutput.FirstChangeIsFinal);
-            }
-
             var complete = await leader.WaitAsync(decided.Epoch, AcceptorsPhase.Complete, wait.Timeout, cancellationToken);
             wait.Report(AcceptorsOutput.Summarise(complete));
         }

@@ -181,7 +181,7 @@ internal sealed class StackCertificates(
         var spec = cluster.Spec;
         var clientNames = Enumerable.Range(1, Math.Max(spec.Clients.Replicas, ClientNamesMin))
             .Select(number => NodeNames.NameOf(NodeNames.PodRoleOf(spec, NodeNames.Client), number))
-            .SelectMany(name => stack.Services.Any(service => service.HasAlias) ? [name, ServiceAlias.Of(Name, name)] : new[] { name });
+            .SelectMany(name => new[] { name, ServiceAlias.Of(Name, name) });
         var hostNames = hosts.Where(_ => stack.Services.Any(service => service.Ports.Count > 0))
             .SelectMany(host => new[] { host.Name.ToLowerInvariant(), host.Address })
             .Where(name => Ascii.IsValid(name) && Uri.CheckHostName(name) != UriHostNameType.Unknown);
@@ -207,7 +207,7 @@ internal sealed class StackCertificates(
                 .Select(name => new ServiceSecret(NodeStart.RootSetting, name, File: null)).FirstOrDefault();
         }
 
-        if (!creates || !NodeStart.CreatesRoot(cluster.Spec))
+        if (!creates || !cluster.Spec.Auth.Enabled)
         {
             return null;
         }

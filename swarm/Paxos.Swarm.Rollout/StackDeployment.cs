@@ -127,7 +127,7 @@ internal sealed class StackDeployment(
                 case ChangeServices(var stage, _, var former):
                     var secured = certificates?.Secure(stack, stage) ?? stack;
                     secured = former is null ? secured : secured.WhileUsersSwitch(former);
-                    services = await changes.ApplyAsync(secured, cluster.Spec.Version, image, cancellationToken);
+                    services = await changes.ApplyAsync(secured, image, cancellationToken);
                     break;
                 case StartFromSnapshot(var stage, _):
                     services = await new SnapshotStart(context, docker, access, observed.Hosts, timeout)

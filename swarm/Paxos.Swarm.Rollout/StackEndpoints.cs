@@ -11,7 +11,7 @@ namespace Paxos.Swarm.Rollout;
 /// <summary>Finds the way to a stack's own client nodes: their published ports, or else a tunnel through a node on this host.</summary>
 internal static class StackEndpoints
 {
-    public const string NoWay = "no client port is published, and this host has no node of version 0.7.0 or later to connect through. Use "
+    public const string NoWay = "no client port is published, and this host has no node to connect through. Use "
         + "a manager that has one, or set spec.publish.clientFrom and deploy";
 
     /// <summary>Returns none if there is no way.</summary>
@@ -26,7 +26,7 @@ internal static class StackEndpoints
         }
 
         var local = services.FirstOrDefault(service => service.Task.Host == hosts.LocalId);
-        return local is null || !VersionSettings.HasModes(local.LabelOf(ClusterLabels.Version) ?? "") ? [] :
+        return local is null ? [] :
         [
             .. clients.OrderBy(client => !client.Task.Runs).Select(client => new Endpoint(client.Node, NodeImage.ClientPort)
             {

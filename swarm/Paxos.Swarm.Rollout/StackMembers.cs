@@ -56,15 +56,11 @@ internal sealed class StackMembers : IDisposable
 
     private StoreConnection Connection => connection ?? OwnConnection;
 
-    /// <param name="version">That of the nodes.</param>
-    public async Task<LeaderResponse> AskLeaderAsync(string version, CancellationToken cancellationToken)
+    public async Task<LeaderResponse> AskLeaderAsync(CancellationToken cancellationToken)
     {
         try
         {
-            return VersionSettings.ChangesAcceptors(version)
-                ? new(await Acceptors.ReadAsync(ConnectionTimeout, cancellationToken))
-                : new(Acceptors: null, CommandFailure.Rejected(
-                    $"This requires version 0.3.0 or later, and the nodes run {version}. Run paxosctl swarm upgrade first."));
+            return new(await Acceptors.ReadAsync(ConnectionTimeout, cancellationToken));
         }
         catch (CommandFailure failure)
         {
@@ -84,11 +80,9 @@ internal sealed class StackMembers : IDisposable
         {
             var status = await OwnConnection.CallAsync(
                 Effect.None, (channel, options) => channel.Node.StatusAsync(new(), options), cancellationToken);
-
-            // Early versions report only on themselves.
-            var serves = status.Service is { } service ? service.State != ServiceHealthOutput.DoesNotServe : status.Reason.Length == 0;
-            var reason = status.Service is null ? status.Reason : $"the cluster {status.Service.Sentence}";
-            return new(serves ? Serving.Yes : Serving.No, PrintableText.FromText(reason), status.ClusterId is "" ? null : status.ClusterId);
+            var serves = status.Service.State == ServiceHealthOutput.DoesNotServe ? Serving.No : Serving.Yes;
+            var reason = PrintableText.FromText($"the cluster {status.Service.Sentence}");
+            return new(serves, reason, status.ClusterId is "" ? null : status.ClusterId);
         }
         catch (CommandFailure failure)
         {

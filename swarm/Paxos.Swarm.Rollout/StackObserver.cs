@@ -55,7 +55,7 @@ internal sealed class StackObserver(CommandContext context, DockerCli docker, Pa
         return observed with
         {
             Health = await members.ReadHealthAsync(cancellationToken),
-            Leader = await members.AskLeaderAsync(cluster.Spec.Version, cancellationToken),
+            Leader = await members.AskLeaderAsync(cancellationToken),
             IncompleteReplica = await members.ReadIncompleteReplicaAsync(cancellationToken),
             PlainConnections = plain,
         };

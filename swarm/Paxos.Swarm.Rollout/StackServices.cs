@@ -19,14 +19,13 @@ internal sealed class StackServices(
     /// <summary>Returns the services once they are ready.</summary>
     /// <param name="image">The build for services that have none yet.</param>
     /// <exception cref="CommandFailure">A step is refused, or does not end in time.</exception>
-    public async Task<IReadOnlyList<StackService>> ApplyAsync(
-        StackPlan stack, string version, string image, CancellationToken cancellationToken)
+    public async Task<IReadOnlyList<StackService>> ApplyAsync(StackPlan stack, string image, CancellationToken cancellationToken)
     {
         // Membership changes come first, because the rolling update cannot proceed while an acceptor has an empty or removed disk.
         var change = await CompareAsync();
         var acceptors = new StackAcceptors(context, docker, change, wait);
         var isReconciled = change.Difference.Services.Count > 0
-            && await acceptors.TryRunAsync(access, version, allowDowntime, cancellationToken);
+            && await acceptors.TryRunAsync(access, allowDowntime, cancellationToken);
         change = acceptors.HasChanged ? await CompareAsync() : change;
         var (added, relabelled) = (change.Difference.Added, change.Difference.Relabelled);
         await change.DeployAsync(added, cancellationToken);
@@ -42,16 +41,15 @@ internal sealed class StackServices(
         }
 
         // Volumes left by a removed stack may hold a different acceptor membership, which can be corrected only once the nodes run.
-        var isMembershipPending = !isReconciled && VersionSettings.ChangesAcceptors(version);
         return await new StackReadiness(context, docker, stack.Cluster, access)
-            .WaitAsync(observed.Hosts, timeout, isMembershipPending ? ReconcileMembershipAsync : null, cancellationToken);
+            .WaitAsync(observed.Hosts, timeout, isReconciled ? null : ReconcileMembershipAsync, cancellationToken);
 
         async Task<StackChange> CompareAsync() =>
             new(docker, new(stack, await StackState.ReadAsync(docker, stack.Cluster, cancellationToken), observed.Hosts), image);
 
         async Task ReconcileMembershipAsync() =>
             await new StackAcceptors(context, docker, await CompareAsync(), wait)
-                .TryRunAsync(access, version, allowDowntime, cancellationToken);
+                .TryRunAsync(access, allowDowntime, cancellationToken);
     }
 
     /// <summary>Waits until the nodes have stopped, because they would draw new ones of the same names into their cluster.</summary>

@@ -12,7 +12,6 @@ internal sealed class StackUpgrade(CommandContext context, DockerCli docker, str
     : IRollingUpdateTarget
 {
     private string pinnedImage = "";
-    private string? source;
 
     public string Goal => image;
 
@@ -27,11 +26,8 @@ internal sealed class StackUpgrade(CommandContext context, DockerCli docker, str
         if (ImageName.Tag(image) is { } version)
         {
             await CheckVersionChangeAsync(version, services, hosts, cancellationToken);
-            await CheckFeaturesAsync(version, services, hosts, cancellationToken);
         }
 
-        source = services.Select(service => KeptSettings.VariableOf(service.Spec, NodeStart.SourceVariable))
-            .FirstOrDefault(urls => urls is not null);
         pinnedImage = await new ImageResolver(context, docker, hosts).ResolveAsync(image, cancellationToken);
         var changed = await new RollingUpdate(context, docker, stack, access, this, allowDowntime).RunAsync(timeout, cancellationToken);
         context.Printer.PrintMessage(changed == 0 ? $"Every node already runs {image}." : $"Upgraded {changed} nodes to {image}.");
@@ -63,7 +59,6 @@ internal sealed class StackUpgrade(CommandContext context, DockerCli docker, str
             options.AddRange("--label-add", label, "--container-label-add", label);
             options.AddRange(settings.Added.SelectMany(variable => new[] { "--env-add", variable }));
             options.AddRange(settings.Removed.SelectMany(variable => new[] { "--env-rm", variable }));
-            options.AddRange(ListStartOptions(service, version));
         }
 
         options.AddRange(constraints.SelectMany(constraint => new[] { "--constraint-add", constraint }));
@@ -75,6 +70,11 @@ internal sealed class StackUpgrade(CommandContext context, DockerCli docker, str
     private async Task CheckVersionChangeAsync(
         string version, IReadOnlyList<StackService> services, SwarmHosts hosts, CancellationToken cancellationToken)
     {
+        if (NodeVersion.FindTooOld([version]) is { } tooOld)
+        {
+            throw CommandFailure.Rejected($"No service of '{stack}' was changed. {tooOld}");
+        }
+
         using var members = new StackMembers(context, services, hosts, access);
         var reported = services.All(service => VersionChange.IsForward(ImageName.Tag(service.NamedImage), version))
             ? null
@@ -84,66 +84,6 @@ internal sealed class StackUpgrade(CommandContext context, DockerCli docker, str
         {
             var advice = refusal.Obstacle == VersionObstacle.Unknown ? $"Try again when a client node is ready. {members.Failure}" : "";
             throw CommandFailure.Rejected($"No service of '{stack}' was changed. {refusal.Message} {advice}".TrimEnd());
-        }
-    }
-
-    // Nodes before 0.8.0 report no cluster version, so what their cluster uses shows how far it can go back.
-    private async Task CheckFeaturesAsync(
-        string version, IReadOnlyList<StackService> services, SwarmHosts hosts, CancellationToken cancellationToken)
-    {
-        if (!VersionSettings.HasTls(version) && services.Any(service => service.Tls != TlsStage.Off))
-        {
-            throw CommandFailure.Rejected($"The stack '{stack}' uses TLS, which requires version 0.4.0 or later. {image} is older: choose "
-                + "a later image, or deploy the resource without spec.tls first.");
-        }
-
-        if (!VersionSettings.ChangesAcceptors(version) && await ReadEpochAsync(services, hosts, cancellationToken) is > 0 and var epoch)
-        {
-            throw CommandFailure.Rejected($"The acceptors of '{stack}' have changed (epoch {epoch}), so versions before 0.3.0 cannot read "
-                + $"its data. {image} is older: choose a later image, or restore a snapshot into a new stack.");
-        }
-
-        if (!VersionSettings.HasReplicas(version) && await UsesReplicationAsync(services, hosts, cancellationToken))
-        {
-            throw CommandFailure.Rejected($"The stack '{stack}' is a replica or has spec.replicaOf, which requires version 0.6.0 or later. "
-                + $"{image} is older: choose a later image.");
-        }
-    }
-
-    private string[] ListStartOptions(StackService service, string version)
-    {
-        var restores = service.Role == NodeNames.Learner && service.Variables.Contains(NodeImage.VariableOf("begin-from"));
-        if (restores && source is not null)
-        {
-            return VersionSettings.HasModes(version)
-                ? ["--env-add", $"{NodeStart.SourceVariable}={source}"]
-                : ["--env-rm", NodeStart.SourceVariable];
-        }
-
-        return !VersionSettings.HasModes(version) && KeptSettings.SecretOf(service.Spec, NodeStart.RootSetting) is { } secret
-            ? ["--secret-rm", secret]
-            : [];
-    }
-
-    private async Task<bool> UsesReplicationAsync(
-        IReadOnlyList<StackService> services, SwarmHosts hosts, CancellationToken cancellationToken)
-    {
-        using var members = new StackMembers(context, services, hosts, access);
-        return StackReplica.NamesSource(services) || await StackReplica.IsReadOnlyAsync(members, services, cancellationToken);
-    }
-
-    // Returns the acceptor membership version, which is 0 until the first change. Returns null if the cluster does not respond, so that a
-    // rollback remains possible.
-    private async Task<uint?> ReadEpochAsync(IReadOnlyList<StackService> services, SwarmHosts hosts, CancellationToken cancellationToken)
-    {
-        using var members = new StackMembers(context, services, hosts, access);
-        try
-        {
-            return (await members.Acceptors.ReadAsync(CommandContext.DefaultTimeout, cancellationToken)).Epoch;
-        }
-        catch (CommandFailure)
-        {
-            return null;
         }
     }
 }

@@ -1,4 +1,3 @@
-using System.Text.Json.Nodes;
 using Paxos.Operator.Api.Nodes;
 
 namespace Paxos.Swarm;
@@ -14,10 +13,6 @@ internal static class ServiceAlias
 
     public static string Of(string cluster, string node) => $"{cluster}-{node}";
 
-    /// <summary>Gives a client node a name of its stack alone, and puts that into etcd's member list.</summary>
-    public static ServicePlan WithAlias(this ServicePlan service) => !service.Roles.Contains(NodeNames.Client) ? service
-        : (service with { HasAlias = true }).Advertise(Uri.UriSchemeHttp);
-
     /// <summary>Sets the scheme with which a node advertises its alias, unless the resource's variables name other URLs.</summary>
     public static ServicePlan Advertise(this ServicePlan service, string scheme)
     {
@@ -26,6 +21,4 @@ internal static class ServiceAlias
             || (service.Environment.TryGetValue(ClientUrls, out var urls) && urls != Uri.UriSchemeHttp + address);
         return service.HasAlias && !isGiven ? service.With(ClientUrls, scheme + address) : service;
     }
-
-    public static bool IsIn(JsonNode running) => running["TaskTemplate"]?["Networks"]?[0]?["Aliases"] is JsonArray { Count: > 1 };
 }

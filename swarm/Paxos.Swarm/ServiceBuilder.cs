@@ -39,7 +39,7 @@ internal static class ServiceBuilder
             Constraints = Constraints(cluster, role, number, roleSpec.PodTemplate),
             Resources = roleSpec.Resources,
         };
-        return VersionSettings.HasAliases(spec.Version) ? service.WithAlias() : service;
+        return service.Advertise(Uri.UriSchemeHttp);
     }
 
     // Only learners use the archives.

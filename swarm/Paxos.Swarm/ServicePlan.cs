@@ -49,7 +49,7 @@ internal sealed record ServicePlan
     public required string Name { get; init; }
 
     /// <summary>Whether it also has its <see cref="ServiceAlias"/>.</summary>
-    public bool HasAlias { get; init; }
+    public bool HasAlias => Roles.Contains(NodeNames.Client);
 
     /// <summary>How often the stack has begun a new cluster on new volumes.</summary>
     public int Recoveries { get; init; }

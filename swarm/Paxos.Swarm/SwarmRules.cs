@@ -150,19 +150,6 @@ internal sealed class SwarmRules(PaxosCluster cluster)
                 $"spec.tls.serverSecret must not be set for Swarm, whose secrets cannot be read. It is {secret}. List the names that "
                     + "applications use in spec.tls.serverNames.");
         }
-
-        // Later nodes carry paxosctl's connection to an unpublished port.
-        var isUnreachable = spec.Publish.ClientFrom is null && !VersionSettings.HasModes(spec.Version);
-        var rule = $"needs spec.publish.clientFrom in Swarm with version {spec.Version}. Set it, or use version 0.7.0 or later.";
-        if (spec.Auth.Enabled && isUnreachable)
-        {
-            findings.AddError("swarm-auth", "spec.auth.enabled", $"spec.auth.enabled {rule}");
-        }
-
-        if (spec.Quotas.Count > 0 && isUnreachable)
-        {
-            findings.AddError("swarm-quotas", "spec.quotas", $"spec.quotas {rule}");
-        }
     }
 
     private void CheckArchives(ClusterSpec spec)

@@ -9,7 +9,7 @@ namespace Paxos.Operator.EndToEnd.Tests;
 /// <summary>Prints how long a switchover pauses writes, beside the last release. It judges the histories, and no time.</summary>
 public sealed class SwitchoverPauseTests(ITestOutputHelper output) : ExclusiveHostsTests
 {
-    private const string Released = "0.7.0";
+    private const string Released = "0.8.0";
     private const int Rounds = 8;
 
     [LocalFact(isLong: true)]

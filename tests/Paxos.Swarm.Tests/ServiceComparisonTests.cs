@@ -70,7 +70,7 @@ public sealed class ServiceComparisonTests
     private static PaxosCluster Documented()
     {
         var cluster = new StackCase("documented").Read();
-        return cluster with { Spec = cluster.Spec with { Version = "0.1.0", Page = new() } };
+        return cluster with { Spec = cluster.Spec with { Version = "0.8.0", Page = new() } };
     }
 
     private IReadOnlyList<ServiceDifference> Compare(string node, JsonNode running) =>

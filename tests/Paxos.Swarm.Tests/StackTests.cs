@@ -254,7 +254,7 @@ public sealed class StackTests
             kind: PaxosCluster
             metadata: {name: orders}
             spec:
-              version: "0.7.0"
+              version: "0.8.0"
               image: {repository: paxos-node}
               layout: Combined
               acceptors: {storage: {size: 1Gi, labels: {team: shop}, annotations: {team: shop}}}

@@ -148,7 +148,7 @@ internal sealed class EndpointChannel : IDisposable
         }
         catch (RpcException)
         {
-            // etcd and older nodes do not know this call, and a hanging node does not respond.
+            // etcd does not know this call, and a hanging node does not respond.
             return null;
         }
     }

@@ -24,7 +24,7 @@ internal static class ServiceHealthOutput
     }
 
     /// <summary>
-    /// The health as JSON; null if the node is too old to report it. <c>mayFail</c> is the number of tolerated node failures.
+    /// The health as JSON; null if no node has reported it. <c>mayFail</c> is the number of tolerated node failures.
     /// </summary>
     public static JsonObject? ToJson(ServiceHealth? service) => service is null ? null : new JsonObject
     {

@@ -35,7 +35,7 @@ internal sealed class AcceptorsConnection(StoreConnection connection, CommandEnv
     /// <summary>Whether a change waits for acceptors that do not respond yet, for a caller that has just started them.</summary>
     public bool AwaitsAcceptors { get; init; }
 
-    /// <exception cref="CommandFailure">No node can be reached, no leader responds in time, or the nodes are too old.</exception>
+    /// <exception cref="CommandFailure">No node can be reached, no leader responds in time, or the server is an etcd.</exception>
     public Task<AcceptorsState> ReadAsync(TimeSpan timeout, CancellationToken cancellationToken) =>
         PollAsync(state => state.Phase != AcceptorsPhase.Recovering, timeout, cancellationToken);
 
@@ -214,7 +214,7 @@ internal sealed class AcceptorsConnection(StoreConnection connection, CommandEnv
         catch (RpcException exception) when (exception.StatusCode == StatusCode.Unimplemented)
         {
             return new CallResult(null, CommandFailure.Rejected(
-                $"{channel.Endpoint} cannot show or change acceptors: that needs version 0.3.0 or later. Upgrade all nodes first."));
+                $"{channel.Endpoint} cannot show or change acceptors. Give this store's client nodes as --endpoints."));
         }
         catch (RpcException exception)
         {

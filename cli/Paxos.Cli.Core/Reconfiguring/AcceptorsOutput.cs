@@ -15,9 +15,6 @@ namespace Paxos.Cli.Reconfiguring;
 /// </remarks>
 internal static class AcceptorsOutput
 {
-    public const string FirstChangeIsFinal =
-        "The first change of the acceptors is final: afterwards no version before 0.3.0 can run this cluster or read its data.";
-
     public static JsonObject ToJson(AcceptorsState state) => new()
     {
         ["acceptors"] = state.Names.ToJsonArray(),
@@ -47,25 +44,15 @@ internal static class AcceptorsOutput
         Table.WriteFacts(output, [.. fields.Where(fact => fact.Value.Length > 0)]);
         output.WriteLine();
         Table.Write(output, ["NAME", "DISK", "STANDING", "ANSWERS", "NEEDED"], state.Disks.Select(Row));
-        foreach (var warning in Warnings(state.Epoch, state.Names.Count))
+        foreach (var warning in Warnings(state.Names.Count))
         {
             output.WriteLine(warning);
         }
     }
 
-    /// <summary>The warnings for a cluster with this epoch and this current or planned number of acceptors.</summary>
-    public static IEnumerable<string> Warnings(uint epoch, int count)
-    {
-        if (count % 2 == 0)
-        {
-            yield return $"{count} acceptors survive no more failures than {count - 1}. Change to an odd number.";
-        }
-
-        if (epoch == 0)
-        {
-            yield return FirstChangeIsFinal;
-        }
-    }
+    /// <summary>The warnings for a cluster with this current or planned number of acceptors.</summary>
+    public static IEnumerable<string> Warnings(int count) =>
+        count % 2 == 0 ? [$"{count} acceptors survive no more failures than {count - 1}. Change to an odd number."] : [];
 
     public static string Summarise(AcceptorsState state) =>
         $"Epoch {state.Epoch} is {state.Phase.ToWord()}: the acceptors are {string.Join(", ", state.Names)}.";

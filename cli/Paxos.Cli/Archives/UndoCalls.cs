@@ -126,7 +126,7 @@ internal sealed class UndoCalls(CommandContext context, bool dropsLeases)
         return limits;
     }
 
-    // Reads the store-wide size quota, the only limit that etcd and older nodes report. etcd may report it only to root.
+    // Reads the store-wide size quota, the only limit that etcd reports. etcd may report it only to root.
     private static async Task<StoreBound?> ReadQuotaAsync(EndpointChannel channel, CallOptions options)
     {
         try

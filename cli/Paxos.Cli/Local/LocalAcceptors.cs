@@ -87,7 +87,7 @@ internal sealed class LocalAcceptors(
         {
             var decided = await leader.ChangeAsync(state, request, timeout, cancellationToken);
             var completed = await leader.WaitAsync(decided.Epoch, AcceptorsPhase.Complete, timeout, cancellationToken);
-            foreach (var line in AcceptorsOutput.Warnings(state.Epoch, completed.Names.Count).Prepend(AcceptorsOutput.Summarise(completed)))
+            foreach (var line in AcceptorsOutput.Warnings(completed.Names.Count).Prepend(AcceptorsOutput.Summarise(completed)))
             {
                 environment.Error.WriteLine(line);
             }

@@ -65,7 +65,6 @@ internal static class StatusText
         _ => DescribeService(findings),
     };
 
-    // Older nodes do not report the state of the whole cluster.
     private static string DescribeService(ClusterFindings findings)
     {
         if (findings.Status.Service is { } sentence)

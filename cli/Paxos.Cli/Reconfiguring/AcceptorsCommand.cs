@@ -66,7 +66,7 @@ internal sealed class AcceptorsCommand(CommandBinder binder)
             var request = buildRequest(before, names);
             request.DryRun = parsed.GetValue(dryRun);
             var decided = await acceptors.ChangeAsync(before, request, LeaderTimeout(parsed, context), cancellationToken);
-            foreach (var warning in AcceptorsOutput.Warnings(before.Epoch, request.Names.Count))
+            foreach (var warning in AcceptorsOutput.Warnings(request.Names.Count))
             {
                 context.WriteWarning(warning);
             }

@@ -81,11 +81,6 @@ internal static class PromoteCommand
         var plan = request.Force || request.DryRun ? await replica.PromoteAsync(new(request) { DryRun = true }, cancellationToken) : null;
         var isUnsaid = request is { Failover: false, Detach: false };
         var losses = request.Force ? ReplicaText.Losses(plan!, isUnsaid) : [];
-        if (losses.Length > 0 && request.Failover && plan is { Supersedes: false, SourceIsEtcd: false })
-        {
-            throw CommandFailure.Rejected("Nodes before 0.8.0 cannot fail over while the source responds. Stop the source first.");
-        }
-
         if (request.DryRun)
         {
             var steps = ReplicaText.PromotionPlan(plan!, isForced: losses.Length > 0);

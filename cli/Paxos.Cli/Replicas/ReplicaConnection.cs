@@ -182,7 +182,7 @@ internal sealed class ReplicaConnection(CommandContext context)
         {
             return new(null, isReplicaService
                 ? $"{channel.Endpoint} is too old for this command. Upgrade the replica's nodes."
-                : $"{channel.Endpoint} is an etcd, or a node older than 0.6.0. Give the replica's client nodes as --endpoints.");
+                : $"{channel.Endpoint} is an etcd. Give the replica's client nodes as --endpoints.");
         }
         finally
         {

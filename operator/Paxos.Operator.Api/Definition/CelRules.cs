@@ -216,33 +216,15 @@ public static class CelRules
         const string TargetCount = $"((has({From}.at) ? 1 : 0) + (has({From}.revision) ? 1 : 0) + (has({From}.name) ? 1 : 0))";
         yield return new("bootstrap-state", Spec, "spec.bootstrap.fromBackup", $"!has(self.bootstrap) || {TargetCount} <= 1",
             "spec.bootstrap.fromBackup must have at most one of at, revision and name.", TargetCount);
-        yield return new("backup-version", Spec, "spec.version",
-            "!(has(self.backup) || has(self.bootstrap)) || !self.version.matches('^0+[.]0*[0-4][.]')",
-            $"spec.version must be {NodeVersion.Archive} or later with spec.backup or spec.bootstrap: older nodes have no archive.",
-            "self.version");
-        yield return new("backup-fields-version", Spec, "spec.version",
-            $"!self.version.matches('^0+[.]0*[0-5][.]') || !((has(self.backup) && {HasNewerS3("self.backup")}) || (has(self.bootstrap) && "
-                + $"({HasNewerS3(From)} || has({From}.timeline) || (has({From}.allowEmpty) && {From}.allowEmpty))))",
-            BackupRules.NewerFieldsRule, "self.version");
 
         const string Account = "self.learners.serviceAccount";
         yield return new("service-account", Spec, "spec.learners.serviceAccount.name",
             $"!has({Account}) || !has({Account}.name) || !has({Account}.annotations) || size({Account}.annotations) == 0",
             BackupRules.AccountRule, $"{Account}.name");
-        yield return new("quota-version", Spec, "spec.version",
-            "!has(self.quotas) || size(self.quotas) == 0 || !self.version.matches('^0+[.]0*[0-4][.]')",
-            $"spec.version must be {NodeVersion.Quotas} or later with spec.quotas: older nodes have no prefix quotas.",
-            "self.version");
-
-        // Whether an S3 field is set that nodes before 0.6.0 do not support.
-        static string HasNewerS3(string owner) =>
-            $"(has({owner}.destination.s3) && (has({owner}.destination.s3.caSecret) || has({owner}.destination.s3.addressing)))";
     }
 
     private static IEnumerable<CelRule> Replication()
     {
-        yield return new("replica-version", Spec, "spec.version", "!has(self.replicaOf) || !self.version.matches('^0+[.]0*[0-5][.]')",
-            ReplicaRules.VersionRule, "self.version");
         yield return new("replica-endpoints", Spec, ReplicaRules.Endpoints, "!has(self.replicaOf) || size(self.replicaOf.endpoints) > 0",
             ReplicaRules.EndpointsRule, "self.replicaOf.endpoints");
         yield return new("replica-user", Spec, "spec.replicaOf.user",

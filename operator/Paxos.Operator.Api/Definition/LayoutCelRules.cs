@@ -28,8 +28,6 @@ internal static class LayoutCelRules
         },
         new("layout-replicas", "spec", "spec.acceptors.replicas", $"!{IsCombined} || self.acceptors.replicas in [1, 3, 5]",
             LayoutRules.ReplicasRule, "self.acceptors.replicas"),
-        new("layout-version", "spec", "spec.version", $"!{IsCombined} || !self.version.matches('^0+[.]0*[0-4][.]')",
-            LayoutRules.VersionRule, "self.version"),
         .. LayoutRules.UnusedFields.Select(unused => new CelRule(
             "layout-fields",
             "spec",
@@ -43,9 +41,6 @@ internal static class LayoutCelRules
             $"!has(self.preferredLeaders) || self.preferredLeaders.all(name, name.startsWith({IsCombined} ? 'acceptor' : 'proposer') "
                 + $"&& int(name.substring(8)) % 10 > 0 && int(name.substring(8)) % ({IsCombined} ? 10 : 100) <= {CountOf("proposer")})",
             PlacementRules.LeadersRule, "self.preferredLeaders"),
-        new("preferred-leaders-version", "spec", "spec.version",
-            "!has(self.preferredLeaders) || size(self.preferredLeaders) == 0 || !self.version.matches('^0+[.]0*[0-5][.]')",
-            PlacementRules.LeadersVersionRule, "self.version"),
     ];
 
     /// <summary>The CEL expression for the total number of nodes.</summary>

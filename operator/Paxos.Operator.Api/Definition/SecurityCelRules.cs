@@ -1,4 +1,3 @@
-using Paxos.Operator.Api.Nodes;
 using Paxos.Operator.Api.Resource;
 using Paxos.Operator.Api.Validation;
 
@@ -15,10 +14,6 @@ internal static class SecurityCelRules
     private static IEnumerable<CelRule> Fields()
     {
         const string Source = "(has(self.tls.source) ? self.tls.source : 'no source')";
-        yield return new("tls-version", Spec, "spec.tls.source",
-            "!has(self.tls.source) || self.tls.source == 'None' || !self.version.matches('^0+[.]0*[0-3][.]')",
-            $"spec.tls.source must be None unless spec.version is {NodeVersion.Security} or later: older nodes have no TLS.",
-            Source, "self.version");
         foreach (var (field, source) in new[] { ("issuerRef", TlsSource.CertManager), ("nodesSecret", TlsSource.Secrets) })
         {
             yield return new("tls-source", Spec, $"spec.tls.{field}", $"has(self.tls.{field}) == ({Source} == '{source}')",

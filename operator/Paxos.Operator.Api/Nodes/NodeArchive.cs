@@ -9,7 +9,7 @@ namespace Paxos.Operator.Api.Nodes;
 /// </summary>
 public static partial class NodeArchive
 {
-    internal const string KeysEntry = "keys";
+    private const string KeysEntry = "keys";
 
     public static IEnumerable<(string Path, DestinationSpec Place)> DestinationsOf(ClusterSpec spec)
     {
@@ -88,7 +88,7 @@ public static partial class NodeArchive
         ("revision", restore.Revision),
         ("backup", restore.Name));
 
-    // Version 0.5.0 requires minutes in a UTC offset, and accepts no zone name after it.
+    // The text is in the pods of running clusters and in status.restore.source, so another spelling would count as another source.
     private static string NormalizeUtcOffset(string time) =>
         Offset().Replace(time, offset => $"{offset.Groups[1]}:{offset.Groups[2].Value.PadLeft(2, '0')}");
 

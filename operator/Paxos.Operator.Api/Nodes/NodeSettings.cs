@@ -42,8 +42,7 @@ public static class NodeSettings
     {
         var isInsecure = (cluster.Spec.IsOpen || isStillOpen) && NodeVersion.IsAtLeast(cluster, NodeVersion.ClosedClusters);
         var roles = NodeNames.RolesOf(cluster.Spec.Layout, role);
-        var allowsAnonymousList = roles.Contains(NodeNames.Client) && cluster.Spec.Auth.AnonymousMemberList == true
-            && NodeVersion.IsAtLeast(cluster, NodeVersion.AnonymousMemberList);
+        var allowsAnonymousList = roles.Contains(NodeNames.Client) && cluster.Spec.Auth.AnonymousMemberList == true;
         var preferredLeaders = roles.Contains(NodeNames.Proposer) ? cluster.Spec.PreferredLeaders : [];
         (string Setting, string? Value)[] settings =
         [

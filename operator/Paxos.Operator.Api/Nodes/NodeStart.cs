@@ -13,12 +13,8 @@ internal static class NodeStart
     public static readonly string RootVariable = NodeImage.VariableOf(RootSetting);
     public static readonly string SourceVariable = NodeImage.VariableOf(NodeReplica.SourceSetting);
 
-    /// <summary>Whether the client nodes of a new cluster enable authentication themselves, before they serve anybody.</summary>
-    public static bool CreatesRoot(ClusterSpec spec) => spec.Auth.Enabled && NodeVersion.IsAtLeast(spec.Version, NodeVersion.Modes);
-
     /// <summary>Whether the spec has a source and a restore, and the nodes take the source.</summary>
-    public static bool SkipsRestore(ClusterSpec spec) =>
-        spec is { ReplicaOf: not null, Bootstrap: not null } && NodeVersion.IsAtLeast(spec.Version, NodeVersion.Modes);
+    public static bool SkipsRestore(ClusterSpec spec) => spec is { ReplicaOf: not null, Bootstrap: not null };
 
     /// <summary>
     /// What a node gets of <c>spec.replicaOf</c>. A learner must know of it, or it would restore a second primary, or

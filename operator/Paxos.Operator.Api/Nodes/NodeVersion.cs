@@ -1,81 +1,44 @@
-using System.Globalization;
+using Paxos.Api.Text;
 using Paxos.Operator.Api.Resource;
-using Paxos.Protocol.Gossip;
 
 namespace Paxos.Operator.Api.Nodes;
 
 /// <summary>
-/// Compares <c>spec.version</c> with the first version that supports a feature; each field is such a version, from
-/// <see cref="FeatureVersions"/>. A node refuses to start with an unknown setting, so older nodes must not receive newer settings.
+/// The first versions that have a feature. A node refuses to start with an unknown setting, so older nodes must not receive newer settings.
 /// </summary>
 public static class NodeVersion
 {
-    /// <summary>The listen address <c>::</c> also works on hosts without IPv6.</summary>
-    public static readonly string AnyAddress = FeatureVersions.AnyAddress.ToString();
-
-    /// <summary>Membership changes of the acceptors (voting members).</summary>
-    public static readonly string Reconfiguration = FeatureVersions.Reconfiguration.ToString();
-
-    /// <summary>TLS, users and roles.</summary>
-    public static readonly string Security = FeatureVersions.Users.ToString();
-
-    /// <summary>Writes are refused before the store outgrows the memory limit.</summary>
-    public static readonly string MemoryBudget = FeatureVersions.MemoryBudget.ToString();
-
-    /// <summary>MemberList without authentication.</summary>
-    public static readonly string AnonymousMemberList = FeatureVersions.AnonymousMemberList.ToString();
-
-    /// <summary>Continuous backups, and restoring from them.</summary>
-    public static readonly string Archive = FeatureVersions.Archive.ToString();
-
-    /// <summary>The backup fields timeline (a branch of the archived history), allowEmpty, caSecret and addressing.</summary>
-    public static readonly string Timelines = FeatureVersions.Timelines.ToString();
-
-    /// <summary>Quotas for key prefixes.</summary>
-    public static readonly string Quotas = FeatureVersions.Quotas.ToString();
-
-    /// <summary>All roles in each node.</summary>
-    public static readonly string CombinedLayout = FeatureVersions.CombinedLayout.ToString();
-
-    /// <summary>Nodes report the size and free space of their volume.</summary>
-    public static readonly string DiskUsage = FeatureVersions.DiskUsage.ToString();
-
-    /// <summary>The field <c>spec.preferredLeaders</c>.</summary>
-    public static readonly string PreferredLeaders = FeatureVersions.PreferredLeaders.ToString();
-
-    /// <summary>Replica clusters.</summary>
-    public static readonly string Replicas = FeatureVersions.Replicas.ToString();
-
-    /// <summary>A switchover that the replica completes or undoes by itself.</summary>
-    internal static readonly string Switchover = FeatureVersions.Switchover.ToString();
-
-    /// <summary>Root's first password from a file, and learners that prefer a source to a restore.</summary>
-    internal static readonly string Modes = FeatureVersions.Modes.ToString();
+    /// <summary>The oldest version that this operator and this paxosctl manage.</summary>
+    public const string Oldest = "0.8.0";
 
     /// <summary>A blank learner without a source waits beside its archive's current history.</summary>
-    internal static readonly string ArchiveCheck = FeatureVersions.ArchiveCheck.ToString();
+    internal const string ArchiveCheck = "0.9.0";
 
     /// <summary>Learners keep the applications' CA and passwords in the archive.</summary>
-    internal static readonly string ArchivedCredentials = FeatureVersions.ArchivedCredentials.ToString();
+    internal const string ArchivedCredentials = "0.9.0";
 
     /// <summary>A cluster that is founded with it gets the defaults of <see cref="ClusterDefaults"/>.</summary>
-    internal static readonly string FittedDefaults = FeatureVersions.FittedDefaults.ToString();
+    internal const string FittedDefaults = "0.9.0";
 
     /// <summary>The settings <c>insecure</c>, <c>public-pages</c> and <c>metrics-port</c>.</summary>
-    internal static readonly string ClosedClusters = FittedDefaults;
+    internal const string ClosedClusters = "0.9.0";
 
-    /// <summary>Whether nodes of this version can change their acceptors.</summary>
-    public static bool CanReconfigure(string version) => IsAtLeast(version, Reconfiguration);
+    /// <summary>A learner can be sent the snapshot that it is to start from.</summary>
+    internal const string SnapshotUploads = "0.9.0";
 
     /// <summary>Whether a cluster's nodes have at least this version. A pre-release counts as its release.</summary>
     public static bool IsAtLeast(PaxosCluster cluster, string version) => IsAtLeast(cluster.Spec.Version, version);
 
-    public static bool IsAtLeast(string actual, string version) => NumbersOf(actual).CompareTo(NumbersOf(version)) >= 0;
+    /// <summary>False for a tag that is no version.</summary>
+    public static bool IsAtLeast(string? actual, string version) => VersionText.ParseMinor(actual) >= VersionText.ParseMinor(version);
 
-    private static (decimal Major, decimal Minor, decimal Patch) NumbersOf(string version)
-    {
-        var numbers = version.Split('-')[0].Split('.').Select(text =>
-            decimal.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var number) ? number : 0).ToArray();
-        return numbers is [var major, var minor, var patch] ? (major, minor, patch) : default;
-    }
+    /// <summary>False for a tag that is no version.</summary>
+    public static bool IsBelow(string? actual, string version) =>
+        VersionText.ParseMinor(actual) is { } known && known < VersionText.ParseMinor(version);
+
+    /// <summary>Returns why nodes of these versions are not managed, with the next step; null if none is too old.</summary>
+    public static string? FindTooOld(IEnumerable<string?> versions) => versions.FirstOrDefault(it => IsBelow(it, Oldest)) is { } version
+        ? $"Nodes of {version} are too old: this release manages {Oldest} and later. Use a later version. If a cluster still has such "
+            + $"nodes, upgrade it to {Oldest} first, with the operator or the paxosctl of {Oldest}."
+        : null;
 }

@@ -25,7 +25,7 @@ public sealed record AuthSpec
     public bool? EnabledField { get; init; }
 
     [Field(
-        "Allows etcd's MemberList call without authentication, for clients such as Patroni up to 4.1.0. Requires version 0.5.0 or later.")]
+        "Allows etcd's MemberList call without authentication, for clients such as Patroni up to 4.1.0.")]
     public bool? AnonymousMemberList { get; init; }
 
     [Field(

@@ -90,13 +90,12 @@ public sealed record S3Spec
 
     [Field(
         "A Secret with the PEM certificate of the private CA that signed the S3 server's certificate. On Kubernetes it is read from the "
-        + "key ca.crt. Requires version 0.6.0 or later.",
+        + "key ca.crt.",
         Pattern = TextPatterns.ObjectPattern,
         PatternText = TextPatterns.ObjectText)]
     public string? CaSecret { get; init; }
 
-    [Field("The S3 addressing style: Virtual puts the bucket in the host name, Path in the path. Defaults to Path if endpoint is set. "
-        + "Requires version 0.6.0 or later.")]
+    [Field("The S3 addressing style: Virtual puts the bucket in the host name, Path in the path. Defaults to Path if endpoint is set.")]
     public S3Addressing? Addressing { get; init; }
 }
 
@@ -131,7 +130,7 @@ public sealed record FromBackupSpec
     public string? EncryptionSecret { get; init; }
 
     [Field("Starts with an empty store if the archive is empty and no recovery target is set, so that one manifest works for both the "
-        + "first deployment and disaster recovery. Requires version 0.6.0 or later.")]
+        + "first deployment and disaster recovery.")]
     public bool? AllowEmpty { get; init; }
 
     [Field(
@@ -142,7 +141,7 @@ public sealed record FromBackupSpec
 
     [Field(
         "The ID of the timeline (a branch of history, as in PostgreSQL) to restore, if the archive has several for the backed-up "
-        + "cluster. Requires version 0.6.0 or later.",
+        + "cluster.",
         Pattern = "^[0-9a-f]{8}$",
         PatternText = "8 hexadecimal digits, in quotes")]
     public string? Timeline { get; init; }

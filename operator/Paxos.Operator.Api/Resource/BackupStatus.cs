@@ -6,13 +6,11 @@ namespace Paxos.Operator.Api.Resource;
 public sealed record BackupStatus
 {
     [Field(
-        "The earliest time from which point-in-time recovery is possible without a gap up to restorableTo. Requires version 0.6.0 or "
-        + "later.")]
+        "The earliest time from which point-in-time recovery is possible without a gap up to restorableTo.")]
     public DateTimeOffset? RestorableFrom { get; init; }
 
     [Field(
-        "The latest time that can be restored. This field may be up to two minutes behind the backup archive. Requires version 0.6.0 or "
-        + "later.")]
+        "The latest time that can be restored. This field may be up to two minutes behind the backup archive.")]
     public DateTimeOffset? RestorableTo { get; init; }
 
     [Field("The time of the newest base backup.")]
@@ -45,10 +43,10 @@ public sealed record RestoreStatus
     [Field("The restore source from spec.bootstrap: the archive's URL, then # and the recovery target.")]
     public string Source { get; init; } = "";
 
-    [Field("The id of the cluster whose data was restored. Requires version 0.6.0 or later.")]
+    [Field("The id of the cluster whose data was restored.")]
     public string? ClusterId { get; init; }
 
-    [Field("The last revision that was restored from the backed-up cluster. Requires version 0.6.0 or later.")]
+    [Field("The last revision that was restored from the backed-up cluster.")]
     public long? Revision { get; init; }
 
     [Field(

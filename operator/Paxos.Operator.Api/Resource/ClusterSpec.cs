@@ -12,7 +12,7 @@ public sealed record ClusterSpec
     [Field(
         "The version of the nodes, which is also the image tag.",
         Pattern = "^[0-9]+\\.[0-9]+\\.[0-9]+(-[0-9A-Za-z]([-.0-9A-Za-z]*[0-9A-Za-z])?)?$",
-        PatternText = "a version such as 0.1.0 or 1.2.0-rc.1, in quotes",
+        PatternText = "a version such as 0.9.0 or 1.2.0-rc.1, in quotes",
         LengthMax = TextPatterns.LabelLengthMax)]
     [Required]
     public string Version { get; init; } = "";
@@ -21,7 +21,7 @@ public sealed record ClusterSpec
     public ImageSpec Image { get; init; } = new();
 
     [Field("Separate, the default, runs each role in nodes of its own. Combined runs one, three or five nodes with all four roles, like "
-        + "the members of etcd; spec.acceptors describes them. It cannot be changed later. Combined requires version 0.5.0 or later.")]
+        + "the members of etcd; spec.acceptors describes them. It cannot be changed later.")]
     public NodeLayout? Layout { get; init; }
 
     [Field(
@@ -50,20 +50,19 @@ public sealed record ClusterSpec
     public AuthSpec Auth { get; init; } = new();
 
     [Field(
-        "Size limits for key prefixes, so that one application cannot fill the store. Quotas that were set manually are not changed. "
-            + "Requires version 0.5.0 or later.",
+        "Size limits for key prefixes, so that one application cannot fill the store. Quotas that were set manually are not changed.",
         Key = "prefix",
         ItemsMax = 256)]
     public IReadOnlyList<QuotaSpec> Quotas { get; init; } = [];
 
-    [Field("Continuous archiving of base backups and the log, for point-in-time recovery. Requires version 0.5.0 or later.")]
+    [Field("Continuous archiving of base backups and the log, for point-in-time recovery.")]
     public BackupSpec? Backup { get; init; }
 
-    [Field("Restores a new cluster from an archive. Ignored if the store already has data. Requires version 0.5.0 or later.")]
+    [Field("Restores a new cluster from an archive. Ignored if the store already has data.")]
     public BootstrapSpec? Bootstrap { get; init; }
 
     [Field("Makes a new cluster a read-only replica of an etcd or of another cluster, until it is promoted. Ignored if the store "
-        + "has data of its own. Removing it does not promote. Requires version 0.6.0 or later.")]
+        + "has data of its own. Removing it does not promote.")]
     public ReplicaSpec? ReplicaOf { get; init; }
 
     [Field(
@@ -93,7 +92,7 @@ public sealed record ClusterSpec
 
     [Field(
         "The nodes that should be the leader, such as proposer1, or acceptor1 in the Combined layout. Leadership returns to a listed node "
-            + "after it has been healthy for a minute. A name includes its successors (acceptor11). Requires version 0.6.0 or later.",
+            + "after it has been healthy for a minute. A name includes its successors (acceptor11).",
         Pattern = "^(proposer|acceptor)[1-9][0-9]?$",
         PatternText = "a node name such as proposer1, or acceptor1 in the Combined layout",
         LengthMax = 10,

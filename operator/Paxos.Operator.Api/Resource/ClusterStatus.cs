@@ -23,7 +23,7 @@ public sealed record ClusterStatus
     [Field("The cluster ID, 16 hexadecimal digits. It is set once, when the cluster forms.")]
     public string? ClusterId { get; init; }
 
-    [Field("The ID of the backup archive's current timeline (history branch): 8 hexadecimal digits. Requires version 0.6.0 or later.")]
+    [Field("The ID of the backup archive's current timeline (history branch): 8 hexadecimal digits.")]
     public string? Timeline { get; init; }
 
     [Field("What can be restored from the archive. Absent without spec.backup.")]
@@ -51,8 +51,7 @@ public sealed record ClusterStatus
     [Field("The running and the desired version.")]
     public VersionStatus? Version { get; init; }
 
-    [Field("The highest cluster version that a node has reported, such as 0.8. The operator refuses a spec.version below it. Nodes "
-        + "before 0.8.0 report none.")]
+    [Field("The highest cluster version that a node has reported, such as 0.8. The operator refuses a spec.version below it.")]
     public string? ClusterVersion { get; init; }
 
     [Field("The version whose defaults the cluster was founded with, and keeps: 0.9, or 0.1 for any earlier one.")]

@@ -18,9 +18,8 @@ public sealed record QuotaSpec
 /// <summary>The settings of the nodes' web UI.</summary>
 public sealed record PageSpec
 {
-    [Field(
-        "Whether the web UI shows keys and values to anyone who can open it while authentication is off. Requires version 0.5.0 or later.")]
-    [NodeSetting("page-show-keys", Since = "0.5.0")]
+    [Field("Whether the web UI shows keys and values to anyone who can open it while authentication is off.")]
+    [NodeSetting("page-show-keys")]
     public bool? ShowKeys { get; init; }
 
     [Field("Serves the web UI also over plain HTTP and without a login. It then shows no key. Requires version 0.9.0 or later.")]

@@ -43,7 +43,7 @@ public sealed record ReplicaSpec
     public SecretKeyReference? PasswordSecret { get; init; }
 
     [Field("Changing it to true starts one switchover to this cluster, which is never forced. The condition Promoted has the outcome. "
-        + "Requires version 0.7.0 or later, and Kubernetes.")]
+        + "Requires Kubernetes.")]
     public bool? Promote { get; init; }
 
     [Field(

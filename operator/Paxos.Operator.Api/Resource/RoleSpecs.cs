@@ -26,7 +26,7 @@ public sealed record ProposersSpec : RoleSpec
 public sealed record AcceptorsSpec : RoleSpec
 {
     [Field(
-        "The number of acceptors (voting members). Use an odd number: 3 tolerate one failure, 5 tolerate two. Since version 0.3.0 it can "
+        "The number of acceptors (voting members). Use an odd number: 3 tolerate one failure, 5 tolerate two. It can "
             + "be changed online.",
         Minimum = 1,
         Maximum = 9)]
@@ -39,7 +39,7 @@ public sealed record AcceptorsSpec : RoleSpec
         + "survive.")]
     public AcceptorStorageSpec Storage { get; init; } = new();
 
-    [Field("What the operator does when an acceptor's disk or host is lost. Requires version 0.3.0 or later. Not used by Swarm.")]
+    [Field("What the operator does when an acceptor's disk or host is lost. Not used by Swarm.")]
     public DataLossSpec OnDataLoss { get; init; } = new();
 }
 
@@ -183,7 +183,7 @@ public abstract record StorageSpec
 
     [Field(
         "The size up to which the operator expands a volume that is filling up. The storage class must allow expansion. Volumes keep their "
-            + "size if unset. Requires version 0.6.0 or later.",
+            + "size if unset.",
         Unit = "bytes")]
     public Quantity? MaxSize { get; init; }
 

@@ -56,11 +56,11 @@ public sealed record ConsensusSpec
 
     [Field(
         "Compacts the oldest revisions before the store reaches its quota. If false, they are kept and the NOSPACE alarm blocks writes.")]
-    [NodeSetting("quota-compaction", Since = "0.2.0")]
+    [NodeSetting("quota-compaction")]
     public bool QuotaCompaction { get; init; } = true;
 
     [Field("Whether autoCompactionRetention is a duration or a number of revisions.", Values = ["periodic", "revision"])]
-    [NodeSetting("auto-compaction-mode", Since = "0.2.0")]
+    [NodeSetting("auto-compaction-mode")]
     public string AutoCompactionMode { get; init; } = "periodic";
 
     [Field(
@@ -69,7 +69,7 @@ public sealed record ConsensusSpec
         Pattern = "^([0-9]{1,9}|[0-9]{1,4}h([0-9]{1,5}m)?([0-9]{1,6}s)?|[0-9]{1,5}m([0-9]{1,6}s)?|[0-9]{1,6}s)$",
         PatternText = "a duration such as 1h30m or 45m, or a whole number in quotes",
         LengthMax = 18)]
-    [NodeSetting("auto-compaction-retention", Since = "0.2.0")]
+    [NodeSetting("auto-compaction-retention")]
     public string AutoCompactionRetention { get; init; } = "1h";
 
     [Field(
@@ -86,7 +86,7 @@ public sealed record ConsensusSpec
         Unit = "seconds",
         Minimum = 0,
         Maximum = 86_400)]
-    [NodeSetting("replace-after-seconds", Since = "0.3.0")]
+    [NodeSetting("replace-after-seconds")]
     public int? ReplaceAfterSeconds { get; init; }
 
     [Field(
@@ -95,17 +95,17 @@ public sealed record ConsensusSpec
         Pattern = "^([1-9][0-9]{2,4}ms|[1-9][0-9]{0,3}s|[1-9][0-9]{0,2}m|([1-9]|1[0-9]|2[0-4])h)$",
         PatternText = "a duration from 100ms to 24h in one unit, such as 500ms, 5s or 10m",
         LengthMax = 7)]
-    [NodeSetting("watch-progress-notify-interval", Since = "0.3.0")]
+    [NodeSetting("watch-progress-notify-interval")]
     public string? WatchProgressNotifyInterval { get; init; }
 
     [Field(
         "The maximum number of comparisons, or of operations in one branch, of a transaction. Defaults to "
             + "128.", Minimum = 1, Maximum = 65_536)]
-    [NodeSetting("max-txn-ops", Since = "0.3.0")]
+    [NodeSetting("max-txn-ops")]
     public int? MaxTxnOps { get; init; }
 
     [Field("The maximum size of a write request. Defaults to 1572864.", Unit = "bytes", Minimum = 1, Maximum = 4_000_000)]
-    [NodeSetting("max-request-bytes", Since = "0.3.0")]
+    [NodeSetting("max-request-bytes")]
     public int? MaxRequestBytes { get; init; }
 }
 

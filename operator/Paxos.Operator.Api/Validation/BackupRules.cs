@@ -6,15 +6,11 @@ namespace Paxos.Operator.Api.Validation;
 /// <summary>Validates <c>spec.backup</c> and <c>spec.bootstrap</c>.</summary>
 internal static class BackupRules
 {
-    public static readonly string NewerFieldsRule =
-        $"spec.version must be {NodeVersion.Timelines} or later with caSecret, addressing, allowEmpty or timeline: older nodes lack them.";
-
     public const string AccountRule =
         "spec.learners.serviceAccount.name cannot be combined with annotations. Annotate the existing ServiceAccount directly.";
 
     public static void Check(PaxosCluster cluster, FindingList findings)
     {
-        var backup = cluster.Spec.Backup;
         var restore = cluster.Spec.Bootstrap?.FromBackup;
         var destinations = NodeArchive.DestinationsOf(cluster.Spec);
         foreach (var (path, destination) in destinations.Where(it => (it.Place.S3 is null) == (it.Place.Volume is null)))
@@ -27,20 +23,6 @@ internal static class BackupRules
         {
             findings.AddError("bootstrap-state", "spec.bootstrap.fromBackup",
                 $"spec.bootstrap.fromBackup must have at most one of at, revision and name. It has {string.Join(" and ", targets)}.");
-        }
-
-        if ((backup is not null || restore is not null) && !NodeVersion.IsAtLeast(cluster, NodeVersion.Archive))
-        {
-            findings.AddError("backup-version", "spec.version",
-                $"spec.version must be {NodeVersion.Archive} or later with spec.backup or spec.bootstrap: older nodes have no archive. "
-                    + $"It is {cluster.Spec.Version}.");
-        }
-
-        var hasNewerFields = restore is { AllowEmpty: true } or { Timeline: not null }
-            || destinations.Any(it => it.Place.S3 is { CaSecret: not null } or { Addressing: not null });
-        if (hasNewerFields && !NodeVersion.IsAtLeast(cluster, NodeVersion.Timelines))
-        {
-            findings.AddError("backup-fields-version", "spec.version", $"{NewerFieldsRule} It is {cluster.Spec.Version}.");
         }
 
         if (cluster.Spec.Learners.ServiceAccount is { Name: { } account, Annotations.Count: > 0 })
@@ -60,9 +42,6 @@ internal static class BackupRules
         var target = restore.At ?? restore.Revision ?? restore.Name;
         return restore switch
         {
-            _ when spec.ReplicaOf is not null && !NodeStart.SkipsRestore(spec) =>
-                $"spec.bootstrap beside spec.replicaOf needs version {NodeVersion.Modes}: with {spec.Version}, a replica that loses its "
-                + "disks restores itself and becomes a second primary. Upgrade, or remove spec.bootstrap.",
             { AllowEmpty: not true } => null,
             _ when target is not null =>
                 $"spec.bootstrap.fromBackup.allowEmpty has no effect beside the recovery target {target}. "

@@ -12,13 +12,15 @@ public static class ClusterRules
     /// <summary>The journal segments that must fit: the current one, a preallocated one, and two waiting to be trimmed.</summary>
     private const int SegmentsOnDiskMin = 4;
 
-    /// <summary>A learner's peak memory before 0.5.0, as a multiple of the store size. The peak follows a restart.</summary>
-    private const int PeakMemoryFactor = 3;
-
     /// <summary>Checks a resource. Each of its fields must already match its schema.</summary>
     public static IReadOnlyList<Finding> Check(PaxosCluster cluster)
     {
         var findings = new FindingList();
+        if (NodeVersion.FindTooOld([cluster.Spec.Version]) is { } tooOld)
+        {
+            findings.AddError("version-supported", "spec.version", $"spec.version is refused. {tooOld}");
+        }
+
         LayoutRules.Check(cluster, findings);
         CheckReplicas(cluster.Spec, findings);
         CheckDurations(cluster.Spec, findings);
@@ -139,12 +141,6 @@ public static class ClusterRules
                 findings.AddError(
                     "storage-max", ($"{path}.maxSize", maxSize), ($"{path}.size", size), "must be at least", "the initial size");
             }
-            else if (maxSize is not null && !NodeVersion.IsAtLeast(spec.Version, NodeVersion.DiskUsage))
-            {
-                findings.AddWarning("setting-version", $"{path}.maxSize",
-                    $"{path}.maxSize ({maxSize}) has no effect: nodes report their free space only since {NodeVersion.DiskUsage}, and "
-                        + $"spec.version is {spec.Version}.");
-            }
         }
 
         void CheckDisk(string path, Quantity? size)
@@ -209,19 +205,10 @@ public static class ClusterRules
             return;
         }
 
-        if (NodeVersion.IsAtLeast(cluster, NodeVersion.MemoryBudget))
-        {
-            if (NodeMemory.FindShortfall((long)Math.Min(limit.Value, long.MaxValue), quota, cluster.Spec) is { } shortfall)
-            {
-                findings.AddWarning("quota-memory", "spec.consensus.quotaMebibytes",
-                    $"spec.consensus.quotaMebibytes is {quota}, but {field} is {limit}: {shortfall}");
-            }
-        }
-        else if (quota == 0 || limit.Value < (decimal)PeakMemoryFactor * quota * (1 << 20))
+        if (NodeMemory.FindShortfall((long)Math.Min(limit.Value, long.MaxValue), quota, cluster.Spec) is { } shortfall)
         {
             findings.AddWarning("quota-memory", "spec.consensus.quotaMebibytes",
-                $"spec.consensus.quotaMebibytes is {quota}, but {field} is {limit}: a learner needs up to {PeakMemoryFactor} times the "
-                    + "store's size in memory, so it would be OOM-killed before the NOSPACE alarm is raised.");
+                $"spec.consensus.quotaMebibytes is {quota}, but {field} is {limit}: {shortfall}");
         }
     }
 }

@@ -1,11 +1,9 @@
 using System.Globalization;
-using Paxos.Operator.Api.Nodes;
 using Paxos.Operator.Api.Resource;
-using Paxos.Operator.Api.Schema;
 
 namespace Paxos.Operator.Api.Validation;
 
-/// <summary>Rules about the compaction of old revisions, and about settings that older nodes do not know.</summary>
+/// <summary>Rules about the compaction of old revisions.</summary>
 internal static class CompactionRules
 {
     /// <summary>Ten years, the node's own maximum.</summary>
@@ -25,17 +23,6 @@ internal static class CompactionRules
                     + $"{HoursMax} hours when it is periodic. It is {consensus.AutoCompactionRetention}, and the mode is "
                     + $"{consensus.AutoCompactionMode}.",
                 "spec.consensus.autoCompactionMode");
-        }
-
-        foreach (var field in ObjectSchema.Of(typeof(ConsensusSpec)).Fields.Where(field => field.Since.Length > 0))
-        {
-            var value = field.ValueIn(consensus);
-            if (!Equals(value, field.Default) && !NodeVersion.IsAtLeast(cluster, field.Since))
-            {
-                findings.AddWarning("setting-version", $"spec.consensus.{field.Name}",
-                    $"spec.consensus.{field.Name} ({value}) has no effect: it requires version {field.Since} or later, and spec.version is "
-                        + $"{cluster.Spec.Version}.");
-            }
         }
     }
 }

@@ -16,9 +16,6 @@ public static class LayoutRules
 
     internal const string ReplicasRule = "spec.acceptors.replicas must be 1, 3 or 5 when spec.layout is Combined.";
 
-    internal static readonly string VersionRule =
-        $"spec.version must be {NodeVersion.CombinedLayout} or later when spec.layout is Combined.";
-
     /// <summary>The fields below <c>spec</c> that the Combined layout does not use, each with the one that it uses instead.</summary>
     internal static IReadOnlyList<(string Path, string Instead)> UnusedFields { get; } =
     [
@@ -43,11 +40,6 @@ public static class LayoutRules
         if (spec.Acceptors.Replicas is not (1 or 3 or 5))
         {
             findings.AddError("layout-replicas", "spec.acceptors.replicas", $"{ReplicasRule} It is {spec.Acceptors.Replicas}.");
-        }
-
-        if (!NodeVersion.IsAtLeast(cluster, NodeVersion.CombinedLayout))
-        {
-            findings.AddError("layout-version", "spec.version", $"{VersionRule} It is {spec.Version}.");
         }
 
         foreach (var (path, instead) in UnusedFields)

@@ -13,8 +13,6 @@ internal static class PlacementRules
     internal const string LeadersRule =
         $"{Leaders} must list only existing nodes with the proposer role: proposers, or acceptors in the Combined layout.";
 
-    internal static readonly string LeadersVersionRule = $"spec.version must be {NodeVersion.PreferredLeaders} or later to use {Leaders}.";
-
     public static void Check(ClusterSpec spec, FindingList findings)
     {
         CheckCount(Acceptors, spec.Placement.AcceptorNodes, "spec.acceptors.replicas", spec.Acceptors.Replicas, findings);
@@ -50,11 +48,6 @@ internal static class PlacementRules
             findings.AddError("preferred-leaders", Leaders,
                 $"{LeadersRule} It lists {unknown}; choose from {string.Join(", ", proposers)}.",
                 $"spec.{role}s.replicas");
-        }
-
-        if (spec.PreferredLeaders.Count > 0 && !NodeVersion.IsAtLeast(spec.Version, NodeVersion.PreferredLeaders))
-        {
-            findings.AddError("preferred-leaders-version", "spec.version", $"{LeadersVersionRule} It is {spec.Version}.");
         }
     }
 

@@ -1,5 +1,4 @@
 using System.Text;
-using Paxos.Operator.Api.Nodes;
 using Paxos.Operator.Api.Resource;
 
 namespace Paxos.Operator.Api.Validation;
@@ -15,13 +14,6 @@ internal static class QuotaRules
     public static void Check(PaxosCluster cluster, FindingList findings)
     {
         var quotas = cluster.Spec.Quotas;
-        if (quotas.Count > 0 && !NodeVersion.IsAtLeast(cluster, NodeVersion.Quotas))
-        {
-            findings.AddError("quota-version", "spec.version",
-                $"spec.version must be {NodeVersion.Quotas} or later with {Path}: older nodes have no prefix quotas. It is "
-                    + $"{cluster.Spec.Version}.");
-        }
-
         foreach (var (index, quota) in quotas.Index())
         {
             if (FindFault(quota, quotas.Take(index)) is { } fault)

@@ -16,9 +16,6 @@ public static class ReplicaRules
 
     internal const string InheritanceRule = "spec.inheritFrom must name other clusters.";
 
-    internal static readonly string VersionRule =
-        $"spec.version must be {NodeVersion.Replicas} or later with spec.replicaOf: older nodes cannot replicate a cluster.";
-
     internal static void Check(PaxosCluster cluster, FindingList findings)
     {
         if (cluster.Spec.InheritFrom.Contains(cluster.Metadata.Name))
@@ -29,11 +26,6 @@ public static class ReplicaRules
         if (cluster.Spec.ReplicaOf is not { } source)
         {
             return;
-        }
-
-        if (!NodeVersion.IsAtLeast(cluster, NodeVersion.Replicas))
-        {
-            findings.AddError("replica-version", "spec.version", $"{VersionRule} It is {cluster.Spec.Version}.");
         }
 
         if (source is { User: { } user, PasswordSecret: null })

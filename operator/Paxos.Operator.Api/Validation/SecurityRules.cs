@@ -81,14 +81,6 @@ internal static class SecurityRules
     private static void CheckTls(PaxosCluster cluster, FindingList findings)
     {
         var tls = cluster.Spec.Tls;
-        if (tls.IsEnabled && !NodeVersion.IsAtLeast(cluster, NodeVersion.Security))
-        {
-            findings.AddError("tls-version", Source,
-                $"{Source} must be None unless spec.version is {NodeVersion.Security} or later: older nodes have no TLS. "
-                    + $"The source is {tls.Source}, and the version is {cluster.Spec.Version}. You can upgrade and enable TLS in one edit.",
-                "spec.version");
-        }
-
         CheckField("spec.tls.issuerRef", tls.IssuerRef?.Name, TlsSource.CertManager);
         CheckField("spec.tls.nodesSecret", tls.NodesSecret, TlsSource.Secrets);
         foreach (var name in tls.ServerNames.Where(name => !CertificateHosts.IsValid(name)))

@@ -28,15 +28,13 @@ public static class Reasons
     /// <summary>The store had data before it got this <c>spec.bootstrap</c>.</summary>
     public const string StoreNotEmpty = "StoreNotEmpty";
 
-    /// <summary>
-    /// The acceptor count differs from the spec and cannot change, because the version is too old or the cluster is not bootstrapped.
-    /// </summary>
+    /// <summary>The acceptor count differs from the spec and cannot change, because the cluster is not bootstrapped.</summary>
     public const string AcceptorsMismatch = "AcceptorsMismatch";
 
-    /// <summary>The version in the spec is below the cluster version, or lacks something that the cluster uses.</summary>
+    /// <summary>The version in the spec is below the cluster version.</summary>
     public const string VersionTooOld = "VersionTooOld";
 
-    /// <summary>The version in the spec does not work beside the one that runs.</summary>
+    /// <summary>A pod has a version that this operator does not manage.</summary>
     internal const string VersionSkipped = "VersionSkipped";
 
     /// <summary>A downgrade waits for a node to report the cluster version.</summary>

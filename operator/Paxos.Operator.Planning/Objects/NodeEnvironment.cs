@@ -7,6 +7,9 @@ namespace Paxos.Operator.Planning.Objects;
 /// <summary>Builds a pod's environment variables with the node's settings.</summary>
 internal static class NodeEnvironment
 {
+    /// <summary>Both IPv4 and IPv6, because some Kubernetes clusters only have IPv6.</summary>
+    private const string AnyAddress = "::";
+
     // These have no PAXOS_ prefix, because the node rejects settings that it does not know.
     private const string PodName = "POD_NAME";
     private const string PodNamespace = "POD_NAMESPACE";
@@ -31,9 +34,6 @@ internal static class NodeEnvironment
             variables.Add(FromPodField(PodNumber, "metadata.labels['apps.kubernetes.io/pod-index']"));
         }
 
-        // "::" listens on both IPv4 and IPv6, because some Kubernetes clusters only have IPv6. Older nodes do not support it.
-        var listenAddress = NodeVersion.IsAtLeast(cluster, NodeVersion.AnyAddress) ? "::" : "0.0.0.0";
-
         // The names are relative, because the cluster's domain need not be cluster.local.
         var domain = ObjectNames.PeerService(cluster);
         var host = $"$({PodName}).{domain}";
@@ -51,7 +51,7 @@ internal static class NodeEnvironment
 
         // Successors are listed in advance, so that a move restarts no other node.
         var spec = cluster.Spec with { PreferredLeaders = NodeSettings.WithSuccessors(cluster.Spec, cluster.Spec.PreferredLeaders) };
-        var settings = NodeSettings.Variables(cluster with { Spec = spec }, identity.Role, listenAddress, host, acceptors, isOpen);
+        var settings = NodeSettings.Variables(cluster with { Spec = spec }, identity.Role, AnyAddress, host, acceptors, isOpen);
         if (HasMetricsPort(cluster))
         {
             settings = settings.Append(KeyValuePair.Create(NodeImage.VariableOf("metrics-port"), $"{NodeImage.MetricsPort}"));

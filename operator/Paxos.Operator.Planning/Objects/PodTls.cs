@@ -25,7 +25,7 @@ internal readonly record struct PodSecurity(TlsStage Stage, bool CreatesRoot, bo
 
     /// <summary>That of a new cluster.</summary>
     public static PodSecurity Of(ClusterSpec spec) =>
-        new(spec.Tls.IsEnabled ? TlsStage.Enabled : TlsStage.None, NodeStart.CreatesRoot(spec), spec.Auth.Enabled);
+        new(spec.Tls.IsEnabled ? TlsStage.Enabled : TlsStage.None, spec.Auth.Enabled, spec.Auth.Enabled);
 }
 
 /// <summary>
@@ -98,9 +98,8 @@ public static class PodTls
             (AllowPlain, stage == TlsStage.Moving ? "client,peer,web" : plaintextPorts),
         ];
 
-        // The web UI shows the name without TLS too. Older nodes do not get it, because that would restart them for nothing.
-        var showsName = NodeVersion.IsAtLeast(cluster, NodeVersion.Modes);
-        return settings.Where(setting => setting.Value is not null && (stage != TlsStage.None || (showsName && setting.Name == Name)))
+        // The web UI shows the name without TLS too.
+        return settings.Where(setting => setting.Value is not null && (stage != TlsStage.None || setting.Name == Name))
             .Select(setting => new V1EnvVar { Name = NodeImage.VariableOf(setting.Name), Value = setting.Value });
     }
 }

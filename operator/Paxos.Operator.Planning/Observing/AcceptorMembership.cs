@@ -1,5 +1,4 @@
 using k8s.Models;
-using Paxos.Operator.Api.Nodes;
 using Paxos.Operator.Api.Resource;
 using Paxos.Operator.Planning.Objects;
 
@@ -38,10 +37,7 @@ internal sealed class AcceptorMembership
             ? reported
             : null;
 
-        // After bootstrap, an acceptor with an empty disk may only join, and must never form a new cluster.
-        var isJoinOnly = clusterId is not null && NodeVersion.CanReconfigure(cluster.Spec.Version);
-        OlderNodes = [.. observed.Reports.Where(report => !NodeVersion.CanReconfigure(report.Version)).Select(it => it.Name).Order()];
-        CanChange = isJoinOnly && OlderNodes.Count == 0;
+        CanChange = clusterId is not null;
 
         // Existing pods may form the cluster at any time, so once they exist a new replica count requires a membership change.
         var founders = Objects.Claims.Where(claim => claim.HasClusterId || Objects.Deployed.Contains(claim.Identity.Number))
@@ -62,7 +58,9 @@ internal sealed class AcceptorMembership
             Members = members,
             Wanted = desired,
             All = [.. members.Union(desired).Union(unretired).Order().Select(number => Identify(number, desired.Contains(number)))],
-            IsJoinOnly = isJoinOnly,
+
+            // After bootstrap, an acceptor with an empty disk may only join, and must never form a new cluster.
+            IsJoinOnly = CanChange,
             ClassMove = classMove,
             Recovery = recovery,
             FirstLearner = LearnerScaling.FindFirst(cluster, observed, recovery),
@@ -81,10 +79,7 @@ internal sealed class AcceptorMembership
     /// <summary>The leader's report; null if none responds, or a newer epoch is known than the one that it reports.</summary>
     public AcceptorsReport? Report { get; }
 
-    /// <summary>The running nodes that are too old for membership changes.</summary>
-    public IReadOnlyList<string> OlderNodes { get; }
-
-    /// <summary>Whether the cluster is formed, and the versions of spec and nodes allow changes.</summary>
+    /// <summary>Whether the cluster is formed, so that its acceptors can change.</summary>
     public bool CanChange { get; }
 
     /// <summary>Whether lost disks and hosts are replaced.</summary>

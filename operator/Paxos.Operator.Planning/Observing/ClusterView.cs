@@ -105,11 +105,10 @@ public sealed class ClusterView
             ? OfRole(NodeNames.Client).FirstOrDefault(node => node is { IsReady: true, IsResponding: true })
             : null;
 
-    /// <summary>The client node through which quotas are managed; null on a replica, and until every node supports them.</summary>
+    /// <summary>The client node through which quotas are managed; null on a replica.</summary>
     public NodeView? QuotaNode => Leader is not null && !Replica.MayBeReadOnly
-        && Observed.Reports.All(report => NodeVersion.IsAtLeast(report.Version, NodeVersion.Quotas))
-            ? OfRole(NodeNames.Client).FirstOrDefault(node => node is { IsReady: true, IsResponding: true })
-            : null;
+        ? OfRole(NodeNames.Client).FirstOrDefault(node => node is { IsReady: true, IsResponding: true })
+        : null;
 
     /// <summary>
     /// When the newest pod was created or the cluster became unready, whichever is later. Deadlines of steps that follow a rolling update

@@ -18,10 +18,7 @@ public static class RestartRequests
     /// <summary>The annotation of <c>kubectl rollout restart</c>.</summary>
     private const string RolloutAnnotation = "kubectl.kubernetes.io/restartedAt";
 
-    /// <summary>
-    /// How long the annotation of kubectl is valid. Operators up to 0.1.0 ignored it, and a newer one must not restart a cluster for a
-    /// request of last year.
-    /// </summary>
+    /// <summary>How long the annotation of kubectl is valid. A template may still have one of last year, which asks for nothing.</summary>
     private static readonly TimeSpan RolloutRequestLifetime = TimeSpan.FromDays(1);
 
     /// <summary>Returns the annotation of the resource for the pods of one role.</summary>

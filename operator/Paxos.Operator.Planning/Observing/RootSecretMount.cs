@@ -18,7 +18,7 @@ internal static class RootSecretMount
         var role = NodeNames.PodRoleOf(cluster.Spec, NodeNames.Client);
         var isNew = !cluster.Status.HasServed() && !observed.PodsOf(cluster, NodeNames.Client).Any()
             && !observed.Objects.OfType<V1StatefulSet>().Any(workload => workload.GetLabel(ClusterLabels.Role) == role);
-        return NodeStart.CreatesRoot(cluster.Spec) && (isNew || IsMounted(observed));
+        return cluster.Spec.Auth.Enabled && (isNew || IsMounted(observed));
     }
 
     /// <summary>Whether a pod, or one that Kubernetes may create, needs root's Secret to start.</summary>

@@ -157,11 +157,11 @@ public static class ArchiveConditions
         }
     }
 
-    // Prefer the elected uploader's report. In 0.5.0 each learner checks the archive itself, and one healthy report is enough.
+    // Prefer the elected uploader's report.
     private static List<NodeReport.ArchiveReport> ReportsOf(ClusterView view) =>
     [
         .. view.Nodes.Select(node => node.Report?.Archive).OfType<NodeReport.ArchiveReport>()
-            .OrderByDescending(report => (report is { Uploads: true, Verification: not null }, report.Healthy, report.Uploads)),
+            .OrderByDescending(report => (report.Uploads, report.Healthy)),
     ];
 
     private static void AddVerified(ConditionList conditions, NodeReport.ArchiveReport? report, BackupSpec spec, ClusterView view)

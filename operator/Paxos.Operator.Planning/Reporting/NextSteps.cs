@@ -46,9 +46,9 @@ public static class NextSteps
         [Reasons.Recovering] = "Follow the recovery: kubectl paxos recover {cluster} -n {namespace} --yes.",
         [Reasons.StorageAtMaximum] = $"Raise storage.maxSize of the role whose volume is filling up: {Edit}.",
         [Reasons.AcceptorsMismatch] = $"Set spec.acceptors.replicas back to the number that the cluster has: {Edit}. It can change once "
-            + "the cluster is formed and spec.version is 0.3.0 or later.",
+            + "the cluster is formed.",
         [Reasons.VersionTooOld] = $"Set spec.version to the version that the message names, or a later one: {Edit}.",
-        [Reasons.VersionSkipped] = $"Set spec.version to the version in between, and wait until the cluster is ready: {Edit}.",
+        [Reasons.VersionSkipped] = $"Install the operator of {NodeVersion.Oldest}, and upgrade the nodes to that version: {Edit}.",
         [Reasons.ClusterVersionUnknown] = $"Set spec.version back, and try again when the cluster is ready: {Edit}.",
         [Reasons.AcceptorsChanging] = $"Bring up the nodes that the change waits for: kubectl get pods {Selector} -o wide. Until the "
             + "change is sent to the leader, you can cancel it by reverting your edit.",

@@ -126,25 +126,11 @@ internal static class AcceptorChangeRule
             return;
         }
 
-        var (request, undo) = isResized
-            ? ($"spec.acceptors.replicas is {spec.Acceptors.Replicas}, and the cluster has {count}.", $"set the number back to {count}")
-            : ($"The claim {moving!.Identity.Claim} has the annotation {ObjectMetadata.MoveAnnotation}.", "remove the annotation");
-        if (!NodeVersion.CanReconfigure(spec.Version))
-        {
-            plan.AddWait(new PlannedWait(Subject, isResized ? Reasons.AcceptorsMismatch : Reasons.VersionTooOld,
-                $"{request} Changing the acceptors requires version {NodeVersion.Reconfiguration} or later, and spec.version is "
-                    + $"{spec.Version}. Upgrade, or {undo}.", view.Now));
-        }
-        else if (view.ClusterId is null)
-        {
-            AddWait(view, Reasons.AcceptorsMismatch,
-                $"{request} The cluster must first form with its initial acceptors. If it cannot, delete and recreate it.", plan);
-        }
-        else
-        {
-            AddWait(view, Reasons.AcceptorsChanging,
-                $"{request} The change waits for the upgrade of {string.Join(", ", view.Membership.OlderNodes)}.", plan);
-        }
+        var request = isResized
+            ? $"spec.acceptors.replicas is {spec.Acceptors.Replicas}, and the cluster has {count}."
+            : $"The claim {moving!.Identity.Claim} has the annotation {ObjectMetadata.MoveAnnotation}.";
+        AddWait(view, Reasons.AcceptorsMismatch,
+            $"{request} The cluster must first form with its initial acceptors. If it cannot, delete and recreate it.", plan);
     }
 
     private static void AddWait(ClusterView view, string reason, string message, PlanBuilder plan) =>

@@ -53,13 +53,18 @@ internal static class Adoption
                 + "Install the operator's Helm chart with secrets: true. A new cluster with spec.insecure: true needs none.");
         }
 
-        return CheckVersionChange(view) ?? CheckFeatures(view);
+        return CheckVersionChange(view);
     }
 
     private static PlannedWait? CheckVersionChange(ClusterView view)
     {
         var version = view.Cluster.Spec.Version;
         var nodes = view.Nodes.Where(node => node.Pod is not null).ToList();
+        if (NodeVersion.FindTooOld(nodes.Select(VersionOf)) is { } tooOld)
+        {
+            return Block(view, Reasons.VersionSkipped, $"spec.version is {version}, and nothing is changed. {tooOld}");
+        }
+
         if (!view.MayBeFormed || (nodes.Count > 0 && nodes.TrueForAll(node => VersionOf(node) == version)))
         {
             return null;
@@ -72,40 +77,14 @@ internal static class Adoption
         }
 
         var message = $"spec.version is {version}, and nothing is changed. {refusal.Message}";
-        return refusal.Obstacle switch
-        {
-            VersionObstacle.ClusterVersion => Block(view, Reasons.VersionTooOld, message),
-            VersionObstacle.Skip => Block(view, Reasons.VersionSkipped, message),
-            _ => Block(view, Reasons.ClusterVersionUnknown, $"{message} Wait until one does, or set spec.version back.") with
+        return refusal.Obstacle == VersionObstacle.ClusterVersion
+            ? Block(view, Reasons.VersionTooOld, message)
+            : Block(view, Reasons.ClusterVersionUnknown, $"{message} Wait until one does, or set spec.version back.") with
             {
                 Deadline = view.UnreadySince + PlannedWait.ProgressDeadline,
-            },
-        };
+            };
 
         static string? VersionOf(NodeView node) => node.Pod.GetLabel(ClusterLabels.Version);
-    }
-
-    // Nodes before 0.8.0 report no cluster version, so what their cluster uses shows how far it can go back.
-    private static PlannedWait? CheckFeatures(ClusterView view)
-    {
-        var version = view.Cluster.Spec.Version;
-        if (view.TlsStage != TlsStage.None && !NodeVersion.IsAtLeast(view.Cluster, NodeVersion.Security))
-        {
-            return Block(view, Reasons.VersionTooOld,
-                $"spec.version is {version}, and the nodes still have TLS. Keep it at {NodeVersion.Security} or later until the cluster is "
-                    + "ready with spec.tls.source None; nothing is changed until then.");
-        }
-
-        if (view.Replica.MayBeReadOnly && !NodeVersion.IsAtLeast(view.Cluster, NodeVersion.Replicas))
-        {
-            return Block(view, Reasons.VersionTooOld,
-                $"spec.version is {version}, and the cluster is a replica, which needs {NodeVersion.Replicas} or later.");
-        }
-
-        // Epoch 0 means that the acceptor membership has never changed.
-        return view.Membership.Layout.Epoch == 0 || NodeVersion.CanReconfigure(version) ? null : Block(view, Reasons.VersionTooOld,
-            $"spec.version is {version}, and nodes before {NodeVersion.Reconfiguration} cannot read the disks of a cluster whose acceptors "
-                + $"have changed. Set it to {NodeVersion.Reconfiguration} or later; nothing is changed until then.");
     }
 
     private static List<string> ListLearnerClaims(ClusterView view) =>

@@ -61,12 +61,9 @@ internal static class CapacityRule
             && view.OfRole(NodeNames.Learner).Where(node => node.IsUpdated).Select(node => node.MemoryLimit).FirstOrDefault() is { } limit
             && NodeMemory.FindShortfall(limit.ToInt64(), quota, view.Cluster.Spec) is { } shortfall)
         {
-            var outcome = NodeVersion.IsAtLeast(view.Cluster, NodeVersion.MemoryBudget)
-                ? shortfall
-                : "they would be killed before writes are refused. Set "
-                    + $"{NodeMemory.FieldOf(NodeNames.PodRoleOf(view.Cluster.Spec, NodeNames.Learner))}, or lower the quota.";
             plan.Advice.Add(new PlannedAdvice(Reasons.SpecAdvice,
-                $"The learners have the namespace's default memory limit of {limit}, too little for the quota of {quota} MiB: {outcome}"));
+                $"The learners have the namespace's default memory limit of {limit}, too little for the quota of {quota} MiB: "
+                + shortfall));
         }
     }
 

@@ -76,7 +76,7 @@ internal static class LostDiskRule
         return view.Membership switch
         {
             _ when CanReplace(view, node) => "The operator replaces the disk with an empty one.",
-            { CanChange: false } => $"{Restore}, or upgrade: versions since {NodeVersion.Reconfiguration} replace a lost disk.",
+            { CanChange: false } => $"{Restore}: a disk is replaced only in a cluster that has formed.",
             _ when otherVoters < view.Majority =>
                 $"The disk cannot be replaced unless the other acceptors form a quorum. {Restore}.",
             { ReplacesLosses: false } => $"{Restore}, or set spec.acceptors.onDataLoss.policy to Replace.",

@@ -74,8 +74,8 @@ internal static class NodeWaitRule
 
     private static string DescribeEmptyDiskRemedy(ClusterView view, NodeView node) => view.Membership switch
     {
-        { CanChange: false } => $"Restore its old volume under the claim {node.Identity.Claim}, or upgrade: versions since "
-            + $"{NodeVersion.Reconfiguration} replace a lost disk.",
+        { CanChange: false } =>
+            $"Restore its old volume under the claim {node.Identity.Claim}: a disk is replaced only in a cluster that has formed.",
         { Report.WaitsFor: { Length: > 0 } waiting } => $"The leader reports: {waiting}.",
         _ => "The new disk can replace the old one only while the acceptors have a quorum.",
     };

@@ -117,7 +117,7 @@ internal sealed class RecoveryOptions
     private RecoverySourceStatus DescribeSurvivors()
     {
         var source = new RecoverySourceStatus { Name = RecoverySourceStatus.Survivors };
-        if (Survivor is not { Report: { Learner: { } learner } report, Identity: var node })
+        if (Survivor is not { Report.Learner: { } learner, Identity: var node })
         {
             return source with { Obstacle = "No learner with data responds." };
         }
@@ -134,14 +134,10 @@ internal sealed class RecoveryOptions
             Has = $"revision {learner.Revision} on {node.Name}",
             Host = Survivor.Pod?.Spec?.NodeName,
             Loses = $"writes that only {string.Join(" or ", SilentLearners.Prepend("the lost disks"))} had; {known}",
-            Obstacle = Survivor switch
-            {
-                { HasLostDisk: true } or { HasFormerClaim: true } => $"The volume of {node.Name} cannot be mounted again under the claim "
-                    + $"{node.Claim}. Keep its pod, and save its state with paxosctl rescue plan.",
-                _ when !NodeVersion.IsAtLeast(report.Version, NodeVersion.Modes) => $"{node.Name} runs {report.Version}. Set spec.version "
-                    + $"to {NodeVersion.Modes}, and then run kubectl delete pod {node.Pod} -n {view.Cluster.Metadata.Namespace}.",
-                _ => null,
-            },
+            Obstacle = Survivor is { HasLostDisk: true } or { HasFormerClaim: true }
+                ? $"The volume of {node.Name} cannot be mounted again under the claim {node.Claim}. Keep its pod, and save its state with "
+                    + "paxosctl rescue plan."
+                : null,
         };
     }
 

@@ -29,10 +29,8 @@ internal static class StorageClassRule
         var roles = due.GroupBy(node => node.Role).Select(nodes =>
             $"spec.{nodes.Key}s.storage.storageClassName is '{Claims.StorageOf(view.Cluster, nodes.First()).StorageClassName}'. "
             + $"Still to move, one at a time while the others are ready: {string.Join(", ", nodes.Select(node => node.Name))}.");
-        var message = string.Join(' ', roles);
-        plan.AddWait(NodeVersion.CanReconfigure(view.Cluster.Spec.Version)
-            ? new PlannedWait(Subject, Reasons.StorageMoving, message, view.LastDisruptedAt + PlannedWait.ProgressDeadline)
-            : new PlannedWait(Subject, Reasons.VersionTooOld, $"{message} That needs version {NodeVersion.Reconfiguration}.", view.Now));
+        var deadline = view.LastDisruptedAt + PlannedWait.ProgressDeadline;
+        plan.AddWait(new PlannedWait(Subject, Reasons.StorageMoving, string.Join(' ', roles), deadline));
     }
 
     public static bool MustMove(ClusterView view, NodeView node) =>

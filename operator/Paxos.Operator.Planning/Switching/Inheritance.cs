@@ -13,9 +13,6 @@ namespace Paxos.Operator.Planning.Switching;
 /// </summary>
 internal static class Inheritance
 {
-    // An operator of 0.7.0 would take a Service without this back to its standby. This version does not read it.
-    private const string TargetAnnotation = $"{ClusterLabels.Prefix}points-to";
-
     /// <summary>Returns this cluster under each predecessor's name.</summary>
     public static IEnumerable<PaxosCluster> Predecessors(PaxosCluster cluster) =>
         cluster.Spec.InheritFrom.Distinct().Select(name => cluster with { Metadata = cluster.Metadata with { Name = name } });
@@ -27,14 +24,12 @@ internal static class Inheritance
     /// <summary>Returns the fields that point a Service to this cluster, and let it outlive its own.</summary>
     public static V1Service PointHere(PaxosCluster cluster, V1Service service, IDictionary<string, string> selector)
     {
-        var isOwn = service.GetLabel(ClusterLabels.Cluster) == cluster.Metadata.Name;
         var owners = (service.Metadata.OwnerReferences ?? [])
             .Where(owner => owner.Controller == true || owner.Kind != PaxosCluster.KindName);
         return new V1Service
         {
             Metadata = new V1ObjectMeta
             {
-                Annotations = new Dictionary<string, string?> { [TargetAnnotation] = isOwn ? null : cluster.Metadata.Name },
                 OwnerReferences = [.. owners.Append(CoOwner(cluster)).DistinctBy(owner => owner.Uid)],
             },
             Spec = new V1ServiceSpec { Selector = selector },
@@ -82,7 +77,6 @@ internal static class Inheritance
     {
         var service = Services.Client(cluster);
         service.Metadata = MetadataFor(cluster, predecessor, ObjectNames.ClientService(predecessor));
-        service.SetAnnotation(TargetAnnotation, cluster.Metadata.Name);
         service.Spec = new V1ServiceSpec { Selector = service.Spec.Selector, Ports = service.Spec.Ports };
         return service;
     }

@@ -91,8 +91,6 @@ internal sealed class SwitchoverRule(ClusterView view, SwitchoverEvidence eviden
         return evidence.Replica!.Stage switch
         {
             Stage.Primary => Finish(),
-            _ when !NodeVersion.IsAtLeast(view.Cluster, NodeVersion.Switchover) =>
-                Fail($"spec.version must be {NodeVersion.Switchover} or later, and is {view.Cluster.Spec.Version}"),
             Stage.Streaming when Spec!.StatefulSet is { } name && evidence.Etcd is not { Spec.Replicas: > 0 } =>
                 Fail($"spec.replicaOf.statefulSet must name the running etcd in this namespace, and StatefulSet/{name} has no replicas"),
             Stage.Streaming when FindLockOut() is { } cause => Fail($"its applications would be locked out, because {cause}"),

@@ -99,7 +99,7 @@ internal static class StackState
     public static CommandFailure DescribeMissing(string stack) => CommandFailure.Rejected($"There is no stack '{stack}' in this swarm.");
 
     /// <summary>Reads the services of a stack, ordered by role and number; none where there is no such stack.</summary>
-    /// <exception cref="CommandFailure">The stack was not made from a PaxosCluster.</exception>
+    /// <exception cref="CommandFailure">The stack was not made from a PaxosCluster, or its nodes are too old.</exception>
     public static async Task<IReadOnlyList<StackService>> ReadAsync(DockerCli docker, string stack, CancellationToken cancellationToken)
     {
         var ids = await docker.ReadLinesAsync(
@@ -143,7 +143,10 @@ internal static class StackState
         var image = (string)spec["TaskTemplate"]!["ContainerSpec"]!["Image"]!;
         var task = tasks.GetValueOrDefault((string)service["ID"]!) ?? TaskState.None;
         var updatePaused = (string?)service["UpdateStatus"]?["State"] == "paused";
-        return new StackService(name, node, role, image, spec, ports, task, updatePaused);
+        var read = new StackService(name, node, role, image, spec, ports, task, updatePaused);
+        return NodeVersion.FindTooOld([ImageName.Tag(read.NamedImage)]) is { } tooOld
+            ? throw CommandFailure.Rejected($"The stack '{stack}' was not changed: {node} runs {read.NamedImage}. {tooOld}")
+            : read;
     }
 
     private static async Task<IReadOnlyDictionary<string, TaskState>> ReadTasksAsync(

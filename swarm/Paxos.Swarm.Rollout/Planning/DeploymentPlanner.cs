@@ -35,8 +35,7 @@ internal sealed class DeploymentPlanner
         var webPorts = Kept.Where(service => service.Ports.ContainsKey(NodeImage.WebPort))
             .ToDictionary(service => service.Node, service => service.Ports[NodeImage.WebPort], StringComparer.Ordinal);
         var stack = StackGenerator.Generate(Cluster, webPorts).AdaptTo(observed.LoggingDriver, observed.EngineMajor);
-        var hasAliases = observed.Services.Any(service => ServiceAlias.IsIn(service.Spec));
-        var services = stack.Services.Select(plan => (hasAliases ? plan.WithAlias() : plan) with { Recoveries = Recoveries });
+        var services = stack.Services.Select(plan => plan with { Recoveries = Recoveries });
         Stack = stack with { Services = [.. services.Select(AwaitSnapshot).Select(KeepSecurityMark)] };
     }
 
@@ -199,7 +198,7 @@ internal sealed class DeploymentPlanner
 
     // A stack that was removed before there were records has left only the label of its layout.
     private IReadOnlyList<string> FindDoubtful(StackDifference difference) =>
-        !VersionSettings.ChangesAcceptors(Cluster.Spec.Version) || DiskRules.IsLed(observed) ? []
+        DiskRules.IsLed(observed) ? []
         : known is not null ? DiskRules.FindDoubtful(difference, known)
         : observed.Record is null && StackLayout.IsRecordedElsewhere(Cluster, Stack, observed.Hosts)
             ? DiskRules.FindDoubtful(difference, new() { Disks = [] })

@@ -7,8 +7,6 @@ namespace Paxos.Swarm.Rollout.Planning;
 /// <summary>Refuses changes that Swarm would ignore, or stop halfway through.</summary>
 internal static class StackRules
 {
-    private static readonly Version FirstWithUploads = new(0, 9, 0);
-
     /// <summary>The resource may be older than the running stack, so a deployment never changes the image as a side effect.</summary>
     public static void CheckImage(StackDifference difference)
     {
@@ -109,11 +107,10 @@ internal static class StackRules
                 + $"--snapshot FILE, or --empty. It has {(source == RecoverySource.Resource ? "none" : "two")}.");
         }
 
-        if (source == RecoverySource.Snapshot
-            && Version.TryParse(spec.Version.Split('-')[0], out var version) && version < FirstWithUploads)
+        if (source == RecoverySource.Snapshot && NodeVersion.IsBelow(spec.Version, NodeVersion.SnapshotUploads))
         {
             throw CommandFailure.Rejected($"Nodes of version {spec.Version} cannot be sent a snapshot, so nothing was changed. Set "
-                + $"spec.version to {FirstWithUploads} or later.");
+                + $"spec.version to {NodeVersion.SnapshotUploads} or later.");
         }
 
         // The placement of a single host is labelled later.

@@ -42,7 +42,6 @@ public sealed class AcceptorsCommandTests : IAsyncLifetime
         var outcome = await RunAsync(line);
 
         Assert.Equal((0, disks), (outcome.ExitCode, string.Join(' ', Leader.State.Disks.Select(disk => disk.DiskId))));
-        Assert.Contains("The first change of the acceptors is final", outcome.Error, StringComparison.Ordinal);
     }
 
     [Theory]
@@ -136,16 +135,16 @@ public sealed class AcceptorsCommandTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task An_older_node_is_told_apart_from_an_unreachable_one()
+    public async Task An_etcd_is_told_apart_from_an_unreachable_node()
     {
         using var closed = ReservedPort.Refusing();
         Leader.ReadFaults.Enqueue(StatusCode.Unimplemented);
 
-        var older = await RunAsync("");
+        var etcd = await RunAsync("");
         var unreachable = await CommandLine.RunAsync("127.0.0.1", $"{closed.Number}", "acceptors");
 
-        Assert.Equal((1, 3), (older.ExitCode, unreachable.ExitCode));
-        Assert.Contains("version 0.3.0 or later", older.Error, StringComparison.Ordinal);
+        Assert.Equal((1, 3), (etcd.ExitCode, unreachable.ExitCode));
+        Assert.Contains("client nodes as --endpoints", etcd.Error, StringComparison.Ordinal);
     }
 
     private Task<CommandLine.Outcome> RunAsync(string line) =>

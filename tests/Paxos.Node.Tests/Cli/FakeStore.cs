@@ -23,7 +23,7 @@ public sealed class FakeStore
     /// <summary>As etcd has it: an empty store is at revision 1.</summary>
     public long Revision => model.Revision;
 
-    /// <summary>What the node says of the whole cluster; null as older nodes have it.</summary>
+    /// <summary>What the node says of the whole cluster; null to leave that out of the output.</summary>
     public ServiceHealth? Service { get; set; }
 
     /// <summary>Whether reads of etcd's API get no response, as at a node that is cut off from the others.</summary>

@@ -149,7 +149,7 @@ public sealed class ReplicaCommandTests : IAsyncLifetime
     }
 
     [Theory]
-    [InlineData("status", 1, "is an etcd, or a node older than 0.6.0")]
+    [InlineData("status", 1, "is an etcd")]
     [InlineData("promote --detach --yes", 2, "Add --force")]
     [InlineData("promote --failover --yes", 2, "Add --force")]
     [InlineData("promote --force --failover --detach", 2, "exclude each other")]

@@ -150,7 +150,7 @@ internal sealed class HostsTestbed(string folder, string program, bool isExclusi
     private async Task PrepareHostsAsync()
     {
         await Kubectl.RunAsync("apply", "--server-side", "--force-conflicts", "-k", Path.Combine(Repository.Root, "manifests", "crd"));
-        var tags = new[] { Images.First, Images.Second, OldVersion }.Select(version => $"{Images.Repository}:{version}");
+        var tags = new[] { Images.First, Images.Second }.Select(version => $"{Images.Repository}:{version}");
         await RealHosts.AddImageAsync(string.Join(',', tags), await Programs.NodeAsync(), "paxos-node");
         await RealHosts.AddImageAsync($"{Images.Repository}:{Images.Crashing}", "/bin/false", "false");
 

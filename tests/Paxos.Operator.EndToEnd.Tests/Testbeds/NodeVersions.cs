@@ -8,5 +8,5 @@ namespace Paxos.Operator.EndToEnd.Tests.Testbeds;
 internal sealed record NodeVersions(string Repository, string First, string Second, string Crashing)
 {
     /// <summary>A version that no registry has.</summary>
-    public const string Missing = "0.0.0-missing";
+    public const string Missing = "0.9.0-missing";
 }

@@ -10,9 +10,6 @@ namespace Paxos.Operator.EndToEnd.Tests.Testbeds;
 /// </summary>
 internal abstract class OperatorTestbed(string folder, string program) : Testbed
 {
-    /// <summary>A tag of the node's image, for which the operator writes the settings of its first version.</summary>
-    public const string OldVersion = "0.1.0";
-
     protected const string Release = "paxos-operator";
 
     private const string First = "first";

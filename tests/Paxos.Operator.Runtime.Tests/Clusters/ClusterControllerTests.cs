@@ -75,7 +75,7 @@ public sealed class ClusterControllerTests(ITestOutputHelper output)
     {
         await using var simulation = await ReadyAsync();
 
-        await simulation.ApplyAsync("0.2.0");
+        await simulation.ApplyAsync("0.8.1");
         await simulation.UntilAsync(IsReady);
 
         Assert.Equal(10, simulation.Nodes.Stopped.Count);
@@ -83,16 +83,16 @@ public sealed class ClusterControllerTests(ITestOutputHelper output)
         Assert.Equal(["learner", "learner", "acceptor", "acceptor", "acceptor", "proposer", "proposer", "proposer", "client", "client"],
             simulation.Nodes.Stopped.Select(RoleOf));
         Assert.Equal("paxos-proposer-1", simulation.Nodes.Stopped[7]);
-        Assert.All(await simulation.ImagesAsync(), image => Assert.EndsWith(":0.2.0", image, StringComparison.Ordinal));
+        Assert.All(await simulation.ImagesAsync(), image => Assert.EndsWith(":0.8.1", image, StringComparison.Ordinal));
     }
 
     [Fact]
     public async Task A_version_that_crashes_stops_the_roll_at_its_first_pod_and_goes_back_by_the_field()
     {
         await using var simulation = await ReadyAsync();
-        simulation.Nodes.BadVersions.Add("0.2.0");
+        simulation.Nodes.BadVersions.Add("0.8.1");
 
-        await simulation.ApplyAsync("0.2.0");
+        await simulation.ApplyAsync("0.8.1");
         await simulation.UntilAsync(resource => (string?)resource.Condition("Degraded")?["reason"] == "PodCrashes");
         simulation.Hurry();
         await simulation.UntilAsync(resource => resource.Is("Stalled"));
@@ -177,7 +177,7 @@ public sealed class ClusterControllerTests(ITestOutputHelper output)
         await simulation.ApplyAsync();
         await simulation.StartOperatorAsync();
         await simulation.UntilAsync(IsReady, died);
-        await simulation.ApplyAsync("0.2.0");
+        await simulation.ApplyAsync("0.8.1");
         await simulation.UntilAsync(IsReady, died);
         return (simulation.WritesOfOperators, simulation.Nodes.FewestAcceptors, await simulation.ObjectsAsync());
     }

@@ -108,7 +108,7 @@ public sealed class NodeProbeTests : IAsyncLifetime
     }
 
     private const string Status = """
-        {"name": "proposer1", "version": "0.1.0", "clusterId": "00c0ffee00c0ffee", "epoch": 0, "leader": "proposer1", "chosenSlot": 7,
+        {"name": "proposer1", "version": "0.8.0", "clusterId": "00c0ffee00c0ffee", "epoch": 0, "leader": "proposer1", "chosenSlot": 7,
          "condition": "Ready", "reason": "", "ready": true, "proposer": {"state": "Leading", "ballot": "0.1.5"}}
         """;
 }

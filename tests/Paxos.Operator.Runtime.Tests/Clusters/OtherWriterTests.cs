@@ -16,9 +16,9 @@ public sealed class OtherWriterTests
         await simulation.StartOperatorAsync();
         await simulation.UntilAsync(IsReady);
 
-        await simulation.ApplyAsync("0.2.0");
-        await simulation.UntilAsync(resource => IsReady(resource) && Current(resource) == "0.2.0");
-        Assert.All(await simulation.ImagesAsync(), image => Assert.EndsWith(":0.2.0", image, StringComparison.Ordinal));
+        await simulation.ApplyAsync("0.8.1");
+        await simulation.UntilAsync(resource => IsReady(resource) && Current(resource) == "0.8.1");
+        Assert.All(await simulation.ImagesAsync(), image => Assert.EndsWith(":0.8.1", image, StringComparison.Ordinal));
         Assert.Equal(10, simulation.Nodes.Stopped.Count);
 
         // Each of the six workloads is tried again after 5 s at the earliest, and each pause is twice the one before. How far the clock
@@ -56,8 +56,8 @@ public sealed class OtherWriterTests
         await using var simulation = await ReadyAsync();
         simulation.Faults.Answer(request => request is { Verb: "delete", Resource: "pods" }, 409, times: 3);
 
-        await simulation.ApplyAsync("0.2.0");
-        await simulation.UntilAsync(resource => IsReady(resource) && Current(resource) == "0.2.0");
+        await simulation.ApplyAsync("0.8.1");
+        await simulation.UntilAsync(resource => IsReady(resource) && Current(resource) == "0.8.1");
 
         Assert.DoesNotContain(await simulation.Api.ListAsync(Kind.Event), one => (string?)one["reason"] == "ActionFailed");
     }
@@ -73,13 +73,13 @@ public sealed class OtherWriterTests
         // The clock stands still meanwhile: it would fly past the time for an answer, and the network does not.
         await simulation.StartOperatorAsync("second");
         await simulation.UntilObservedAsync(resource => KeptBy(resource) == "first/paxos-operator (asked by second/paxos-operator)");
-        await simulation.ApplyAsync("0.2.0");
-        await simulation.UntilObservedAsync(resource => KeptBy(resource) == "first/paxos-operator" && Current(resource) == "0.2.0");
+        await simulation.ApplyAsync("0.8.1");
+        await simulation.UntilObservedAsync(resource => KeptBy(resource) == "first/paxos-operator" && Current(resource) == "0.8.1");
 
         await simulation.StopOperatorAsync("first");
         simulation.Hurry();
         await simulation.UntilAsync(resource =>
-            KeptBy(resource) == "second/paxos-operator" && IsReady(resource) && Current(resource) == "0.2.0");
+            KeptBy(resource) == "second/paxos-operator" && IsReady(resource) && Current(resource) == "0.8.1");
         Assert.Equal(10, simulation.Nodes.Stopped.Count);
 
         await simulation.StartOperatorAsync("first");

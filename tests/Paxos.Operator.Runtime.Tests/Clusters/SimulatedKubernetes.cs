@@ -57,7 +57,7 @@ internal sealed class SimulatedKubernetes : IAsyncDisposable
     }
 
     /// <summary>Applies the documented sample as a person would, with a version of the simulated nodes.</summary>
-    public Task ApplyAsync(string version = "0.1.0")
+    public Task ApplyAsync(string version = "0.8.0")
     {
         var sample = File.ReadAllText(Path.Combine(Repository.Root, "manifests", "samples", "documented.yaml"));
         var cluster = ClusterReader.Read(sample).Cluster!;

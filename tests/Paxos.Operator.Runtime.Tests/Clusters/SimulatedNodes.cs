@@ -116,13 +116,21 @@ internal sealed class SimulatedNodes(int acceptors) : IPodRunner, INodeProbe
     }
 
     /// <inheritdoc/>
-    public Task<AcceptorsReport?> ReadAcceptorsAsync(V1Pod pod, ObservedSecrets secrets, CancellationToken cancellationToken) =>
-        throw new InvalidOperationException("Nodes of version 0.1.0 must not be asked for their acceptors.");
+    public Task<AcceptorsReport?> ReadAcceptorsAsync(V1Pod pod, ObservedSecrets secrets, CancellationToken cancellationToken)
+    {
+        lock (gate)
+        {
+            string[] names = [.. Enumerable.Range(1, acceptors).Select(number => NodeNames.NameOf(NodeNames.Acceptor, number))];
+            var disks = names.Select(name => new ReportedDisk(
+                name, "d" + name, running.Any(it => it.Contains(name, StringComparison.Ordinal)), IsNeeded: true, IsBlank: false));
+            return Task.FromResult<AcceptorsReport?>(new(ClusterId, Epoch: 0, names, ChangePhase.Complete, "", [.. disks]));
+        }
+    }
 
     /// <inheritdoc/>
     public Task<bool> ChangeAcceptorsAsync(
         V1Pod pod, ChangeAcceptors change, ObservedSecrets secrets, CancellationToken cancellationToken) =>
-        throw new InvalidOperationException("Nodes of version 0.1.0 must not be asked for a change.");
+        throw new InvalidOperationException("These acceptors never change.");
 
     /// <summary>Completes when the nodes were queried so often.</summary>
     public async Task UntilProbedAsync(int times)
@@ -172,7 +180,7 @@ internal sealed class SimulatedNodes(int acceptors) : IPodRunner, INodeProbe
         return new NodeReport
         {
             Name = name,
-            Version = "0.1.0",
+            Version = "0.8.0",
             ClusterId = isFormed ? ClusterId : "0000000000000000",
             Leader = isFormed ? leader : null,
             ChosenSlot = 7,

@@ -13,7 +13,7 @@ public sealed class ApiReaderTests
             "creationTimestamp": "2026-01-02T03:04:05Z", "managedFields": [{"manager": "kubectl"}],
             "annotations": {"kubectl.kubernetes.io/last-applied-configuration": "{\"a\": 1}"}
           },
-          "spec": {"version": "0.1.0", "image": {"repository": "paxos-node"},
+          "spec": {"version": "0.8.0", "image": {"repository": "paxos-node"},
             "acceptors": {"storage": {"size": "1Gi"}, "resources": {"requests": {"cpu": 1}}}},
           "status": {"observedGeneration": 6, "clusterId": "00ab", "later": true,
             "conditions": [{"type": "Ready", "status": "True", "lastTransitionTime": "2026-01-02T03:04:06Z"}]} }

@@ -96,12 +96,12 @@ public sealed class ClusterReaderTests
     }
 
     [Theory]
-    [InlineData("version: \"0.1.0\"", "version: 0.1", "spec.version must be a version such as 0.1.0 or 1.2.0-rc.1, in quotes. It is 0.1, which")]
-    [InlineData("version: \"0.1.0\"", "version: latest", "spec.version must be a version such as 0.1.0")]
-    [InlineData("  version: \"0.1.0\"\n", "", "spec.version is missing. It must be")]
+    [InlineData("version: \"0.8.0\"", "version: 0.1", "spec.version must be a version such as 0.9.0 or 1.2.0-rc.1, in quotes. It is 0.1, which")]
+    [InlineData("version: \"0.8.0\"", "version: latest", "spec.version must be a version such as 0.9.0")]
+    [InlineData("  version: \"0.8.0\"\n", "", "spec.version is missing. It must be")]
     [InlineData("  image:\n    repository: paxos-node\n", "", "spec.image.repository is missing. It must be")]
     [InlineData("repository: paxos-node", "digest: sha256:12", "spec.image.digest must be sha256: and 64 hexadecimal digits. It is 'sha256:12'.")]
-    [InlineData("repository: paxos-node", "repository: paxos-node:0.1.0", "spec.image.repository must be an image without a tag")]
+    [InlineData("repository: paxos-node", "repository: paxos-node:0.8.0", "spec.image.repository must be an image without a tag")]
     [InlineData("repository: paxos-node", "repository: Paxos", "an image without a tag")]
     [InlineData("name: orders", "name: Orders", "metadata.name must be lower-case letters, digits and hyphens")]
     [InlineData("name: orders", "name: -orders", "that begin with a letter and do not end with a hyphen (a DNS label). It is '-orders'.")]

@@ -51,7 +51,7 @@ public sealed class ClusterRulesTests
     [InlineData("acceptors: {replicas: 1, storage: {size: 1Gi}}", "survives-failures", "spec.acceptors.replicas is 1: if that acceptor's disk is lost, all data is lost.")]
     [InlineData("proposers: {replicas: 1}", "survives-failures", "writes fail while that proposer restarts")]
     [InlineData("learners: {replicas: 1}", "survives-failures", "holds the only copy of the data")]
-    [InlineData("learners: {resources: {limits: {memory: 1Gi}}}", "quota-memory", "spec.consensus.quotaMebibytes is 2048, but spec.learners.resources.limits.memory is 1Gi: a learner needs up to 3 times")]
+    [InlineData("learners: {resources: {limits: {memory: 1Gi}}}", "quota-memory", "spec.consensus.quotaMebibytes is 2048, but spec.learners.resources.limits.memory is 1Gi: writes are refused once")]
     [InlineData("placement: {acceptorNodes: [a, b, a]}", "acceptor-hosts", "lists 'a' more than once: losing that host loses several acceptors")]
     public void What_is_risky_is_a_warning(string lines, string rule, string text)
     {

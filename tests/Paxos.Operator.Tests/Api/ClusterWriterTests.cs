@@ -38,7 +38,7 @@ public sealed class ClusterWriterTests
             metadata:
               name: orders
             spec:
-              version: "0.1.0"
+              version: "0.8.0"
               image:
                 repository: paxos-node
               acceptors:

@@ -13,7 +13,7 @@ internal static class Samples
         metadata:
           name: orders
         spec:
-          version: "0.1.0"
+          version: "0.8.0"
           image:
             repository: paxos-node
 

@@ -74,7 +74,7 @@ public sealed class ConnectCommandTests
     {
         var staged = await StagedCluster.CreateAsync(SimulatedClusters.Settled());
         await staged.Api.MergeAsync(Kind.Cluster, "paxos", """
-            {"spec": {"version": "0.4.0", "tls": {"source": "Operator", "clients": "Optional"}, "auth": {"enabled": true, "users": [
+            {"spec": {"version": "0.8.0", "tls": {"source": "Operator", "clients": "Optional"}, "auth": {"enabled": true, "users": [
               {"name": "billing", "passwordSecret": {"name": "billing-etcd", "key": "word"}}, {"name": "reports", "certificate": true}]}}}
             """);
         var validity = Validity.From(staged.Now, TimeSpan.FromDays(1));

@@ -25,10 +25,14 @@ public sealed class RecoverCommandTests
     public Task A_cluster_with_a_majority_is_refused() => ExpectAsync(SimulatedClusters.Settled(), "--yes", 1, "no lost majority");
 
     [Theory]
-    [InlineData("--from survivors --yes", "Set spec.version to 0.7.0")]
+    [InlineData("--from survivors --yes", "cannot be mounted again")]
     [InlineData("--yes", "with --from")]
-    public Task A_survivor_that_is_too_old_to_save_is_not_passed_over(string options, string pattern) =>
-        ExpectAsync(RecoveryTests.WithoutMajority(NodeLayout.Combined, spec => spec with { Version = "0.6.0" }), options, 1, pattern);
+    public Task A_survivor_that_cannot_save_is_not_passed_over(string options, string pattern)
+    {
+        var world = RecoveryTests.WithoutMajority(NodeLayout.Combined);
+        world.Remove<k8s.Models.V1PersistentVolumeClaim>(world.PodOf("acceptor1").Claim!);
+        return ExpectAsync(world, options, 1, pattern);
+    }
 
     private static async Task ExpectAsync(SimulatedCluster world, string options, int exitCode, string pattern)
     {

@@ -32,7 +32,7 @@ public sealed class RecoverySchedulingTests
     [InlineData($"{Local}\nlayout: Combined", "h1", "h1 h3 h3", null)]
     public void What_the_scheduler_would_wait_for_is_named(string fields, string? survivor, string freeVolumes, string? words)
     {
-        var spec = Api.Samples.Valid(Api.Samples.With(fields).Replace("0.1.0", "0.8.0", StringComparison.Ordinal)).Spec;
+        var spec = Api.Samples.Valid(Api.Samples.With(fields)).Spec;
         JsonObject[] volumes = [.. freeVolumes.Split(' ', StringSplitOptions.RemoveEmptyEntries).Select(Volume)];
 
         var obstacle = new RecoveryScheduling(spec, Hosts, Classes, volumes).FindObstacle(survivor);

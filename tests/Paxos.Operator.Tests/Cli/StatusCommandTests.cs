@@ -27,7 +27,7 @@ public sealed class StatusCommandTests
     public async Task A_roll_that_goes_on()
     {
         var world = SimulatedClusters.Settled();
-        world.Edit(spec => spec with { Version = "0.2.0" });
+        world.Edit(spec => spec with { Version = "0.8.1" });
         world.Run(4);
 
         await CheckAsync("rolling", world);
@@ -78,7 +78,7 @@ public sealed class StatusCommandTests
     public async Task An_image_that_cannot_be_pulled()
     {
         var world = SimulatedClusters.Settled();
-        world.Edit(spec => spec with { Version = "0.2.0" });
+        world.Edit(spec => spec with { Version = "0.8.1" });
         world.Run(2);
         world.Set("learner1", PodState.NoImage);
         world.Now += TimeSpan.FromMinutes(11);
@@ -178,7 +178,7 @@ public sealed class StatusCommandTests
     {
         await using var staged = await StagedCluster.CreateAsync(SimulatedClusters.Settled());
         await staged.InstallOperatorAsync();
-        await staged.Api.MergeAsync(Kind.Cluster, StagedCluster.Name, """{"spec": {"version": "0.3.0"}}""");
+        await staged.Api.MergeAsync(Kind.Cluster, StagedCluster.Name, """{"spec": {"version": "0.8.1"}}""");
 
         var text = await TextAsync(staged);
         var document = JsonNode.Parse((await CommandLine.RunAsync(staged, [.. Verb(staged), "-o", "json"])).Output)!;

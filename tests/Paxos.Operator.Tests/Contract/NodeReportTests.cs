@@ -32,7 +32,7 @@ public sealed class NodeReportTests
         {
             Name = "acceptor2",
             Roles = ["acceptor"],
-            Version = "0.1.0",
+            Version = "0.8.0",
             ClusterVersion = "0.8",
             ClusterId = "00c0ffee00c0ffee",
             Epoch = 4,
@@ -65,7 +65,7 @@ public sealed class NodeReportTests
 
         var report = NodeReport.Parse(NodeJson.Serialize(status));
 
-        Assert.Equal(("acceptor2", "0.1.0", "00c0ffee00c0ffee", 4, "proposer1", 900, "NoSpace", "the disk is full", false),
+        Assert.Equal(("acceptor2", "0.8.0", "00c0ffee00c0ffee", 4, "proposer1", 900, "NoSpace", "the disk is full", false),
             (report.Name, report.Version, report.KnownCluster, report.Epoch, report.Leader, report.ChosenSlot, report.Condition,
                 report.Reason, report.Ready));
         Assert.Equal(new NodeReport.AcceptorReport("d1", "Active", 850), report.Acceptor);

@@ -98,20 +98,14 @@ public sealed class NodeSettingTests
             (isTaken, isTaken), (field.Accepts(text), SettingTable.WatchProgressNotifyInterval.Rule.IsValid(text))));
     }
 
-    [Fact]
-    public void A_node_is_given_no_setting_that_its_version_does_not_know()
+    [Theory]
+    [InlineData("0.8.1", false)]
+    [InlineData("0.9.0-rc.1", true)]
+    public void A_node_is_given_no_setting_that_its_version_does_not_know(string version, bool isGiven)
     {
-        var known = SettingsOf("paused: false").Select(pair => pair.Setting).ToList();
-        var all = NodeSettings.For(Samples.Valid(Samples.With("paused: false").Replace("\"0.1.0\"", "0.2.0-rc.1"))).ToDictionary();
+        var cluster = new PaxosCluster { Spec = new() { Version = version, Page = new() { Public = true } } };
 
-        // The settings of version 0.1.0, whose nodes exit on any other.
-        Assert.Equal(
-            ["heartbeat-milliseconds", "election-minimum-milliseconds", "election-maximum-milliseconds", "journal-segment-mebibytes",
-                "snapshot-mebibytes", "quota-mebibytes", "trim-copies", "gossip-probe-interval-milliseconds",
-                "gossip-ack-timeout-milliseconds", "gossip-indirect-probes", "gossip-suspicion-multiplier", "log-level", "log-format"],
-            known);
-        Assert.Equal(("periodic", "1h", "true"),
-            (all["auto-compaction-mode"], all["auto-compaction-retention"], all["quota-compaction"]));
+        Assert.Equal(isGiven, NodeSettings.For(cluster).Contains(("public-pages", "true")));
     }
 
     [Fact]

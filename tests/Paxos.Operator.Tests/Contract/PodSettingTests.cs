@@ -66,8 +66,7 @@ public sealed class PodSettingTests
             Assert.Equal($"{slot.Pod}.{cluster.Metadata.Name}-peers{domain}:7000", options.PeerAddress);
             Assert.Equal(cluster.Spec.Acceptors.Replicas, options.Acceptors.Count);
             Assert.Equal(slot.HasDisk ? "/data" : null, options.Data);
-            Assert.All(options.Listeners, listener => Assert.Equal(
-                cluster.Spec.Version == "0.1.0" ? IPAddress.Any : IPAddress.IPv6Any, ((IPEndPoint)listener.EndPoint).Address));
+            Assert.All(options.Listeners, listener => Assert.Equal(IPAddress.IPv6Any, ((IPEndPoint)listener.EndPoint).Address));
             Assert.Equal(cluster.Spec.Consensus.HeartbeatMilliseconds, options.Protocol.HeartbeatMilliseconds);
             Assert.Equal(cluster.Spec.Logging.Format, options.LogFormat.ToString(), ignoreCase: true);
             if (slot.IsAcceptor)
@@ -96,7 +95,7 @@ public sealed class PodSettingTests
     public void Every_field_of_the_spec_changes_an_object_or_is_named_here()
     {
         var everything = ClusterWriter.ToJson(ResourceCase.Read("everything"));
-        (everything["spec"]!["version"], everything["spec"]!["consensus"]!["replaceAfterSeconds"]) = ("0.3.0", 45);
+        (everything["spec"]!["version"], everything["spec"]!["consensus"]!["replaceAfterSeconds"]) = ("0.8.0", 45);
         AddWhatSwarmRefuses(everything["spec"]!);
         var before = Yaml(everything);
 
@@ -110,15 +109,13 @@ public sealed class PodSettingTests
         Assert.Empty(silent);
     }
 
-    [Theory]
-    [InlineData("0.4.0", false)]
-    [InlineData("0.5.0", true)]
-    public void Only_nodes_that_know_it_are_told_to_show_keys(string version, bool isTold)
+    [Fact]
+    public void Nodes_are_told_to_show_keys()
     {
         var cluster = ClusterWriter.ToJson(ResourceCase.Read("minimal"));
-        (cluster["spec"]!["version"], cluster["spec"]!["page"]) = (version, new JsonObject { ["showKeys"] = true });
+        cluster["spec"]!["page"] = new JsonObject { ["showKeys"] = true };
 
-        Assert.Equal(isTold, Yaml(cluster).Contains("PAXOS_PAGE_SHOW_KEYS", StringComparison.Ordinal));
+        Assert.Contains("PAXOS_PAGE_SHOW_KEYS", Yaml(cluster), StringComparison.Ordinal);
     }
 
     private static void AddWhatSwarmRefuses(JsonNode spec)

@@ -26,7 +26,7 @@ public sealed class CelRuleTests
     {
         ["survives-failures"] = "It is a warning, which the operator reports as a condition.",
         ["quota-memory"] = "It is a warning, because the memory of a store is an estimate.",
-        ["setting-version"] = "It is a warning, because the same resource is valid for newer nodes.",
+        ["version-supported"] = "The server also checks its rules when the operator writes the status, which must say why.",
         ["reserved-names"] = "The server would estimate its cost for texts of any length. The operator rejects the resource and says why.",
         ["unique-names"] = "As above.",
         ["auth-lists"] = "As above.",

@@ -56,7 +56,7 @@ public sealed class AcceptorChangeTests
         var pods = simulation.Pods.Values.Select(pod => pod.Uid).ToList();
         simulation.Acceptors.HeldIn = phase;
         simulation.Resize(1);
-        simulation.Edit(spec => spec with { Version = "0.3.1" });
+        simulation.Edit(spec => spec with { Version = "0.8.1" });
 
         simulation.Run(8);
 
@@ -106,39 +106,21 @@ public sealed class AcceptorChangeTests
         simulation.WithoutHost.Add("acceptor5");
         simulation.Resize(5);
         simulation.LoseClaim("acceptor2");
-        simulation.Edit(spec => spec with { Version = "0.3.1" });
+        simulation.Edit(spec => spec with { Version = "0.8.1" });
 
         simulation.Run(30);
 
         Assert.Equal(["The acceptors of epoch 1 are acceptor1, acceptor2 with a new disk, acceptor3."], simulation.Acceptors.Changes);
-        Assert.All(simulation.Pods.Values, pod => Assert.Equal("0.3.1", pod.Version));
+        Assert.All(simulation.Pods.Values, pod => Assert.Equal("0.8.1", pod.Version));
         Assert.Contains("is waiting for acceptor5 to respond", simulation.Status().Acceptors!.Change!.Waiting, StringComparison.Ordinal);
         simulation.Resize(3);
         simulation.RunTo(1, 2, 3);
     }
 
     [Fact]
-    public void Old_nodes_get_a_condition_and_change_after_their_upgrade_which_cannot_be_taken_back_then()
-    {
-        var simulation = SimulatedClusters.Settled();
-        simulation.Resize(5);
-        Assert.Empty(simulation.Plan().Actions);
-        Assert.Equal(
-            "spec.acceptors.replicas is 5, and the cluster has 3. Changing the acceptors requires version 0.3.0 or later, and spec.version "
-                + "is 0.1.0. Upgrade, or set the number back to 3.",
-            simulation.Condition("Stalled").Message);
-
-        simulation.Edit(spec => spec with { Version = "0.3.0" });
-        simulation.RunTo(1, 2, 3, 4, 5);
-
-        simulation.Edit(spec => spec with { Version = "0.2.0" });
-        Assert.Equal(("VersionTooOld", 0), (simulation.Condition("Stalled").Reason, simulation.Plan().Actions.Count));
-    }
-
-    [Fact]
     public void A_cluster_that_is_resized_while_it_forms_forms_with_its_first_acceptors()
     {
-        var simulation = SimulatedClusters.Empty(spec => spec with { Version = "0.3.0" });
+        var simulation = SimulatedClusters.Empty(spec => spec with { Version = "0.8.0" });
         simulation.Execute(simulation.Plan());
         simulation.Resize(5);
 
@@ -178,11 +160,11 @@ public sealed class AcceptorChangeTests
     }
 
     [Fact]
-    public void Pods_keep_the_hashes_that_operator_0_2_0_gave_them_so_its_upgrade_restarts_none()
+    public void Pods_keep_the_hashes_that_operator_0_8_0_gave_them_so_its_upgrade_restarts_none()
     {
         var cluster = Objects.ResourceCase.Stored("minimal");
         var defaults = Api.Samples.Valid(Api.Samples.With("")).Spec;
-        var simulation = new SimulatedCluster { Cluster = cluster with { Spec = defaults with { Version = "0.2.0" } } };
+        var simulation = new SimulatedCluster { Cluster = cluster with { Spec = defaults } };
 
         simulation.RunTo(1, 2, 3);
 

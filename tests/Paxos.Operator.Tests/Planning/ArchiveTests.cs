@@ -16,7 +16,7 @@ public sealed class ArchiveTests
     public ArchiveTests()
     {
         var s3 = new S3Spec { Bucket = "backups", CaSecret = "s3-ca" };
-        simulation.Edit(spec => spec with { Version = "0.6.0", Backup = new() { Destination = new() { S3 = s3 } } });
+        simulation.Edit(spec => spec with { Version = "0.8.0", Backup = new() { Destination = new() { S3 = s3 } } });
         good = new(Uploads: false, Healthy: true, "", simulation.Now, Damaged: false) { Verification = "Good", Timeline = "00000000" };
         simulation.Archives["learner1"] = good;
     }
@@ -41,16 +41,6 @@ public sealed class ArchiveTests
         simulation.Now += TimeSpan.FromDays(9);
 
         Assert.Equal("False VerificationOverdue", Describe("BackupVerified"));
-    }
-
-    [Fact]
-    public void Among_older_learners_a_healthy_one_and_the_newest_verification_count()
-    {
-        simulation.Archives["learner1"] = new(Uploads: true, Healthy: false, "", simulation.Now, Damaged: true);
-        simulation.Archives["learner2"] = new(Uploads: false, Healthy: true, "", VerifiedAt: null, Damaged: false);
-
-        Assert.Equal("True ArchiveCurrent", Describe("BackupHealthy"));
-        Assert.Equal("False ArchiveDamaged", Describe("BackupVerified"));
     }
 
     [Fact]

@@ -11,7 +11,7 @@ public sealed class CapacityTests
 {
     private readonly SimulatedCluster simulation = SimulatedClusters.Settled(spec => spec with
     {
-        Version = "0.5.0",
+        Version = "0.8.0",
         Learners = spec.Learners with { Resources = new() },
         Consensus = spec.Consensus with { QuotaMebibytes = 2_048 },
     });

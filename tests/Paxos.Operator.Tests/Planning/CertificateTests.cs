@@ -48,9 +48,7 @@ public sealed class CertificateTests
         simulation.Edit(spec => spec with { Tls = SecureClusters.ByOperator });
         RunAndCount(restarts: 1);
 
-        simulation.Edit(spec => spec with { Tls = new() { Source = TlsSource.None }, Version = "0.3.0" });
-        simulation.Expect("Stalled", "True", "VersionTooOld: spec.version is 0.3.0, and the nodes still have TLS.");
-        simulation.Edit(spec => spec with { Version = "0.4.0" });
+        simulation.Edit(spec => spec with { Tls = new() { Source = TlsSource.None } });
         RunAndCount(restarts: 10);
         Assert.All(simulation.Pods.Values, pod => Assert.Null(pod.Setting("cert-file")));
         Assert.Null(simulation.Plan().Certificates);

@@ -218,7 +218,7 @@ public sealed class ClosedClusterTests
     {
         const string Small = "acceptors: {replicas: 1, storage: {size: 1Gi}}\nproposers: {replicas: 1}\nlearners: {replicas: 1}";
         var clients = lines.Contains("clients: {", StringComparison.Ordinal) ? "" : "clients: {replicas: 1}";
-        var text = Api.Samples.With($"{Small}\n{clients}\n{lines}").Replace("0.1.0", version, StringComparison.Ordinal);
+        var text = Api.Samples.With($"{Small}\n{clients}\n{lines}").Replace("0.8.0", version, StringComparison.Ordinal);
         return SimulatedCluster.Stored(Api.Samples.Valid(text));
     }
 

@@ -26,7 +26,7 @@ public sealed class CombinedLayoutTests
     [Fact]
     public void An_update_replaces_each_pod_once_and_the_leader_last()
     {
-        simulation.Edit(spec => spec with { Version = "0.6.1" });
+        simulation.Edit(spec => spec with { Version = "0.8.1" });
 
         simulation.RunTo(1, 2, 3);
 

@@ -36,7 +36,7 @@ public sealed class DriftCorrectionTests
     /// <summary>The object, the path, and another manager's value for a field of the operator.</summary>
     public static TheoryData<string, string, string> Values => new()
     {
-        { Workload, $"{Pod}.containers.0.image", "\"mirror.example/paxos-node:0.1.0\"" },
+        { Workload, $"{Pod}.containers.0.image", "\"mirror.example/paxos-node:0.8.0\"" },
         { Workload, $"{Pod}.containers.0.env.3.value", "\"somebody\"" },
         { Workload, $"{Pod}.containers.0.args", """["--name", "somebody"]""" },
         { Workload, "spec.replicas", "7" },
@@ -74,14 +74,14 @@ public sealed class DriftCorrectionTests
         var served = await ServedCluster.StartAsync();
         await served.ChangeAsync(what, "kubectl-edit", value => Add(value, place, JsonNode.Parse(added)!));
 
-        served.World.Edit(spec => spec with { Version = "0.2.0" });
+        served.World.Edit(spec => spec with { Version = "0.8.1" });
         for (var pass = 0; pass < 60 && !served.World.Plan().IsSettled; pass++)
         {
             await served.PassAsync(TimeSpan.FromSeconds(11));
         }
 
         Assert.Equal("Ready", served.World.Status().Phase);
-        Assert.All(served.World.Pods.Values, pod => Assert.Equal("0.2.0", pod.Version));
+        Assert.All(served.World.Pods.Values, pod => Assert.Equal("0.8.1", pod.Version));
         var firstField = JsonNode.Parse(added)!.ToJsonString().Trim('{', '}').Split(',')[0];
         Assert.Contains(firstField, await served.ReadAsync(what), StringComparison.Ordinal);
     }
@@ -112,7 +112,7 @@ public sealed class DriftCorrectionTests
         var served = await ServedCluster.StartAsync();
         var simulation = served.World;
         var applied = 0;
-        simulation.Edit(spec => spec with { Version = "0.2.0" });
+        simulation.Edit(spec => spec with { Version = "0.8.1" });
         for (var end = simulation.Now + TimeSpan.FromHours(3); simulation.Now < end;)
         {
             await served.ChangeAsync(Workload, who, Revert);
@@ -121,7 +121,7 @@ public sealed class DriftCorrectionTests
         }
 
         Assert.InRange(applied, 5, 16);
-        Assert.All(simulation.Pods.Values, pod => Assert.Equal("0.2.0", pod.Version));
+        Assert.All(simulation.Pods.Values, pod => Assert.Equal("0.8.1", pod.Version));
         await served.ChangeAsync(Workload, who, Revert);
         var status = simulation.Status();
         Assert.Equal("Ready", status.Phase);

@@ -18,7 +18,7 @@ public sealed class InheritanceTests
         source.Cluster = source.Cluster with { Metadata = source.Cluster.Metadata with { Name = "old" } };
         source.Edit(spec => spec with { Auth = Users });
         source.Run();
-        heir.Edit(spec => spec with { Auth = Users, Version = "0.6.0", ReplicaOf = new() { Endpoints = ["https://old-client:6001"] } });
+        heir.Edit(spec => spec with { Auth = Users, Version = "0.8.0", ReplicaOf = new() { Endpoints = ["https://old-client:6001"] } });
         heir.Replicas["client1"] = ReplicaTests.Streaming;
     }
 

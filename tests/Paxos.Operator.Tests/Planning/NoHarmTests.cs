@@ -218,7 +218,7 @@ public sealed class NoHarmTests
         return stopped;
     }
 
-    private static void Upgrade(SimulatedCluster world) => world.Edit(spec => spec with { Version = "0.7.1" });
+    private static void Upgrade(SimulatedCluster world) => world.Edit(spec => spec with { Version = "0.8.1" });
 
     private static void Restart(SimulatedCluster world) =>
         world.Annotate(RestartRequests.AnnotationOf("acceptor"), RestartRequests.Format(world.Now.AddSeconds(5)));

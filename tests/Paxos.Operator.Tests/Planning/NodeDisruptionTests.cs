@@ -25,7 +25,7 @@ public sealed class NodeDisruptionTests
         }
 
         SetAll(simulation, PodState.Unheard);
-        simulation.Edit(spec => spec with { Version = "0.2.0" });
+        simulation.Edit(spec => spec with { Version = "0.8.1" });
         for (var pass = 0; pass < 60; pass++)
         {
             var plan = simulation.PlanAndReport();
@@ -43,7 +43,7 @@ public sealed class NodeDisruptionTests
         SetAll(simulation, PodState.Ready);
         simulation.Run();
         Assert.Equal("Ready", simulation.Status().Phase);
-        Assert.All(simulation.Pods.Values, pod => Assert.Equal("0.2.0", pod.Version));
+        Assert.All(simulation.Pods.Values, pod => Assert.Equal("0.8.1", pod.Version));
     }
 
     [Fact]
@@ -65,7 +65,7 @@ public sealed class NodeDisruptionTests
     public void A_node_that_falls_silent_late_in_an_update_holds_it_up_for_ten_minutes_of_its_own(string silent)
     {
         var simulation = SimulatedClusters.Settled(spec => spec with { Acceptors = spec.Acceptors with { Replicas = 5 } });
-        simulation.Edit(spec => spec with { Version = "0.2.0" });
+        simulation.Edit(spec => spec with { Version = "0.8.1" });
         simulation.Run(3);
         simulation.Now += TimeSpan.FromHours(1);
         simulation.Done.Clear();
@@ -77,14 +77,14 @@ public sealed class NodeDisruptionTests
 
         simulation.Now += TimeSpan.FromMinutes(10);
         simulation.Run(20);
-        Assert.Equal([silent], simulation.Pods.Values.Where(pod => pod.Version != "0.2.0").Select(pod => pod.Node));
+        Assert.Equal([silent], simulation.Pods.Values.Where(pod => pod.Version != "0.8.1").Select(pod => pod.Node));
     }
 
     [Fact]
     public void A_node_that_answers_runs_whatever_its_kubelet_says()
     {
         var simulation = SimulatedClusters.Settled();
-        simulation.Edit(spec => spec with { Version = "0.2.0" });
+        simulation.Edit(spec => spec with { Version = "0.8.1" });
         simulation.Execute(simulation.Plan());
         var seen = simulation.Observe();
         foreach (var pod in seen.Pods.Where(pod => pod.Metadata.Name.Contains("acceptor", StringComparison.Ordinal)))
@@ -111,7 +111,7 @@ public sealed class NodeDisruptionTests
 
         Assert.Equal(
             ["acceptor1", "acceptor2", "acceptor3"],
-            simulation.Pods.Values.Where(pod => pod.Version != "0.2.0").Select(pod => pod.Node).Order(StringComparer.Ordinal));
+            simulation.Pods.Values.Where(pod => pod.Version != "0.8.1").Select(pod => pod.Node).Order(StringComparer.Ordinal));
         var waits = simulation.Plan().Waits;
         Assert.Equal(["VolumeLost", "NoQuorumWithoutIt", "NoQuorumWithoutIt"], waits.Select(wait => wait.Reason));
         Assert.Contains("the other voting acceptors would not be a quorum", waits[1].Message, StringComparison.Ordinal);
@@ -125,7 +125,7 @@ public sealed class NodeDisruptionTests
 
         Run(simulation);
 
-        Assert.Equal(["acceptor2"], simulation.Pods.Values.Where(pod => pod.Version != "0.2.0").Select(pod => pod.Node));
+        Assert.Equal(["acceptor2"], simulation.Pods.Values.Where(pod => pod.Version != "0.8.1").Select(pod => pod.Node));
     }
 
     [Theory]
@@ -140,7 +140,7 @@ public sealed class NodeDisruptionTests
         var simulation = SimulatedClusters.Settled();
         simulation.Set(broken, state);
         simulation.Now += TimeSpan.FromHours(1);
-        simulation.Edit(spec => spec with { Version = "0.2.0" });
+        simulation.Edit(spec => spec with { Version = "0.8.1" });
         var order = new List<string>();
         for (var pass = 0; pass < 110; pass++)
         {
@@ -158,7 +158,7 @@ public sealed class NodeDisruptionTests
         }
 
         Assert.Equal(broken, order[0]);
-        var old = simulation.Pods.Values.Where(pod => pod.Version != "0.2.0").Select(pod => pod.Node).ToList();
+        var old = simulation.Pods.Values.Where(pod => pod.Version != "0.8.1").Select(pod => pod.Node).ToList();
 
         // Two voters of three and the last ready client are needed. An acceptor that is not ready may still vote.
         Assert.Equal(left, old.Count);
@@ -172,7 +172,7 @@ public sealed class NodeDisruptionTests
         simulation.Set(lost, PodState.NoHost);
         simulation.Now += TimeSpan.FromSeconds(30);
         simulation.PlanAndReport();
-        simulation.Edit(spec => spec with { Version = "0.2.0" });
+        simulation.Edit(spec => spec with { Version = "0.8.1" });
         return simulation;
     }
 

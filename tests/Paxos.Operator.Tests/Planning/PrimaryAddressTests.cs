@@ -128,7 +128,7 @@ public sealed class PrimaryAddressTests
         cluster.Cluster = cluster.Cluster with { Metadata = cluster.Cluster.Metadata with { Name = name, Uid = $"uid-of-{name}" } };
         cluster.Edit(spec => spec with
         {
-            Version = "0.7.0",
+            Version = "0.8.0",
             Clients = spec.Clients with { Replicas = 2 },
             Auth = new() { Users = [new() { Name = "app" }] },
             ReplicaOf = new() { Endpoints = [$"https://{source}-client:6001"] },

@@ -19,7 +19,7 @@ public sealed class RecoveryTests
     internal static SimulatedCluster WithoutMajority(NodeLayout layout, Func<ClusterSpec, ClusterSpec>? change = null)
     {
         var backup = new BackupSpec { Destination = new() { S3 = new() { Bucket = "backups" } } };
-        var world = SimulatedClusters.Settled(layout, spec => (change ?? (it => it))(spec with { Version = "0.7.0", Backup = backup }));
+        var world = SimulatedClusters.Settled(layout, spec => (change ?? (it => it))(spec with { Backup = backup }));
         world.Revision = 42;
         LoseMajority(world);
         return world;

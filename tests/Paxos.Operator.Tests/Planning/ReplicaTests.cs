@@ -41,7 +41,6 @@ public sealed class ReplicaTests
     public void An_endpoint_must_be_the_URL_of_another_cluster(string url, string? rule)
     {
         var text = Samples.With($"replicaOf: {{endpoints: ['{url}'], caSecret: etcd}}")
-            .Replace("0.1.0", "0.6.0", StringComparison.Ordinal)
             .Replace("name: orders", "name: orders\n  namespace: prod", StringComparison.Ordinal);
 
         var findings = ClusterReader.Read(text).Findings;
@@ -115,16 +114,14 @@ public sealed class ReplicaTests
     }
 
     [Fact]
-    public void A_fenced_cluster_stays_a_replica_while_its_client_nodes_are_silent_and_is_not_downgraded()
+    public void A_fenced_cluster_stays_a_replica_while_its_client_nodes_are_silent()
     {
         var simulation = Replica(source: null);
         simulation.PlanAndReport();
         simulation.PodsWith(NodeNames.Client).ForEach(pod => simulation.Set(pod.Node, PodState.Silent));
-        simulation.Edit(spec => spec with { Version = "0.5.0" });
 
         Assert.Equal(90, simulation.Status().Replica!.Revision);
         simulation.Expect(Healthy, "Unknown", "ReplicaNotReported");
-        Assert.Equal(Reasons.VersionTooOld, Assert.Single(simulation.Plan().Waits).Reason);
     }
 
     [Theory]
@@ -139,7 +136,7 @@ public sealed class ReplicaTests
         var quotas = Samples.Valid(Samples.Read("combined.yaml") + "  quotas: [{prefix: a/, size: 1Mi}]\n").Spec.Quotas;
         simulation.Edit(spec => spec with
         {
-            Version = "0.6.0",
+            Version = "0.8.0",
             ReplicaOf = namesSource ? Source : null,
             Auth = new() { Enabled = true },
             Quotas = quotas,

@@ -87,7 +87,7 @@ public sealed class RestoreTests
 
     private static SimulatedCluster Restore(FromBackupSpec from, long revision)
     {
-        var simulation = SimulatedClusters.Empty(spec => spec with { Version = "0.6.0", Bootstrap = new() { FromBackup = from } });
+        var simulation = SimulatedClusters.Empty(spec => spec with { Version = "0.8.0", Bootstrap = new() { FromBackup = from } });
         simulation.Revision = revision;
         simulation.RunTo(1, 2, 3);
         Assert.NotNull(simulation.PodOf("learner1").Setting("begin-from"));

@@ -48,7 +48,7 @@ public sealed class RollingUpdateTests
     public void A_roll_goes_learners_acceptors_standby_proposers_leader_clients_one_by_one()
     {
         var simulation = SimulatedClusters.Settled();
-        simulation.Edit(spec => spec with { Version = "0.2.0" });
+        simulation.Edit(spec => spec with { Version = "0.8.1" });
 
         var steps = Steps(simulation);
 
@@ -58,7 +58,7 @@ public sealed class RollingUpdateTests
                 "hand over to proposer2", "proposer1", "client1", "client2",
             ],
             steps);
-        Assert.All(simulation.Pods.Values, pod => Assert.Equal("0.2.0", pod.Version));
+        Assert.All(simulation.Pods.Values, pod => Assert.Equal("0.8.1", pod.Version));
     }
 
     [Fact]
@@ -66,16 +66,16 @@ public sealed class RollingUpdateTests
     public void A_bad_version_stops_at_its_first_pod_and_going_back_repairs_that_one_first()
     {
         var simulation = SimulatedClusters.Settled();
-        simulation.BadVersions.Add("0.2.0");
-        simulation.Edit(spec => spec with { Version = "0.2.0" });
+        simulation.BadVersions.Add("0.8.1");
+        simulation.Edit(spec => spec with { Version = "0.8.1" });
         simulation.Run(passes: 80);
 
-        Assert.Equal(["learner1"], simulation.Pods.Values.Where(pod => pod.Version == "0.2.0").Select(pod => pod.Node));
+        Assert.Equal(["learner1"], simulation.Pods.Values.Where(pod => pod.Version == "0.8.1").Select(pod => pod.Node));
         Assert.Equal("Stalled", simulation.Status().Phase);
         Assert.Contains("learner1 keeps crashing", simulation.Status().Conditions.Single(condition => condition.Type == "Stalled").Message,
             StringComparison.Ordinal);
 
-        simulation.Edit(spec => spec with { Version = "0.1.0" });
+        simulation.Edit(spec => spec with { Version = "0.8.0" });
 
         Assert.Equal(["learner1"], Steps(simulation));
         Assert.Equal("Ready", simulation.Status().Phase);
@@ -89,7 +89,7 @@ public sealed class RollingUpdateTests
             foreach (var state in Enum.GetValues<PodState>().Where(state => state != PodState.Ready))
             {
                 var simulation = SimulatedClusters.Settled();
-                simulation.Edit(spec => spec with { Version = "0.2.0" });
+                simulation.Edit(spec => spec with { Version = "0.8.1" });
                 simulation.Execute(simulation.Plan());
                 simulation.Set(node, state);
                 simulation.Now += TimeSpan.FromMinutes(5);
@@ -105,7 +105,7 @@ public sealed class RollingUpdateTests
     public void An_election_makes_no_pod_count_as_stuck()
     {
         var simulation = SimulatedClusters.Settled();
-        simulation.Edit(spec => spec with { Version = "0.2.0" });
+        simulation.Edit(spec => spec with { Version = "0.8.1" });
         simulation.Execute(simulation.Plan());
         foreach (var pod in simulation.Pods.Values)
         {
@@ -121,7 +121,7 @@ public sealed class RollingUpdateTests
     public void A_stuck_acceptor_is_stopped_only_while_every_other_one_says_that_it_votes()
     {
         var simulation = SimulatedClusters.Settled();
-        simulation.Edit(spec => spec with { Version = "0.2.0" });
+        simulation.Edit(spec => spec with { Version = "0.8.1" });
         simulation.Execute(simulation.Plan());
         simulation.Set("acceptor1", PodState.Unready);
         simulation.Set("acceptor2", PodState.Silent);
@@ -137,7 +137,7 @@ public sealed class RollingUpdateTests
     public void A_pod_is_deleted_only_once_its_workload_has_the_wanted_template_and_its_controller_has_seen_it()
     {
         var simulation = SimulatedClusters.Settled();
-        simulation.Edit(spec => spec with { Version = "0.2.0" });
+        simulation.Edit(spec => spec with { Version = "0.8.1" });
 
         Assert.Empty(simulation.Plan().Actions.OfType<DeletePod>());
         simulation.Execute(simulation.Plan());
@@ -152,7 +152,7 @@ public sealed class RollingUpdateTests
     public void A_single_proposer_is_replaced_without_a_leadership_transfer()
     {
         var simulation = SimulatedClusters.Settled(spec => spec with { Proposers = spec.Proposers with { Replicas = 1 } });
-        simulation.Edit(spec => spec with { Version = "0.2.0" });
+        simulation.Edit(spec => spec with { Version = "0.8.1" });
 
         Assert.Contains("proposer1", Steps(simulation));
     }
@@ -161,7 +161,7 @@ public sealed class RollingUpdateTests
     public void A_paused_cluster_is_only_watched()
     {
         var simulation = SimulatedClusters.Settled();
-        simulation.Edit(spec => spec with { Paused = true, Version = "0.2.0" });
+        simulation.Edit(spec => spec with { Paused = true, Version = "0.8.1" });
 
         var plan = simulation.Plan();
         var status = simulation.Status();

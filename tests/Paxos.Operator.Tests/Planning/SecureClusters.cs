@@ -12,7 +12,7 @@ internal static class SecureClusters
     /// <summary>Returns a cluster of five nodes, two of which share a workload, before anything is there.</summary>
     public static SimulatedCluster Empty(TlsSpec tls) => SimulatedClusters.Empty(spec => spec with
     {
-        Version = "0.4.0",
+        Version = "0.8.0",
         Tls = tls,
         Acceptors = spec.Acceptors with { Replicas = 1 },
         Proposers = spec.Proposers with { Replicas = 1 },

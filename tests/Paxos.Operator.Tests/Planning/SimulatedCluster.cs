@@ -137,9 +137,7 @@ internal sealed class SimulatedCluster
         SourceSecrets = new(Secrets.Names, Secrets.All),
         PredecessorServices = PredecessorServices,
         Linked = LinkedCluster.FindAll(Cluster, Neighbours),
-        Acceptors = Pods.Values.Any(pod => pod.Node == Leader && pod.IsResponding && NodeVersion.CanReconfigure(pod.Version))
-            ? Acceptors.Report(ClusterId)
-            : null,
+        Acceptors = Pods.Values.Any(pod => pod.Node == Leader && pod.IsResponding) ? Acceptors.Report(ClusterId) : null,
         Repairs = [.. repairs.Values],
     };
 
@@ -387,7 +385,7 @@ internal sealed class SimulatedCluster
         Name = pod.Node,
         Version = pod.Version,
         ClusterId = IsFormed ? ClusterId : "0000000000000000",
-        ClusterVersion = NodeVersion.IsAtLeast(pod.Version, "0.8.0") ? ClusterVersion : null,
+        ClusterVersion = ClusterVersion,
         Leader = Leader,
         ChosenSlot = 1_000,
         Epoch = Acceptors.Changes.Count,

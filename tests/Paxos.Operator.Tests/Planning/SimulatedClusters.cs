@@ -23,14 +23,13 @@ internal static class SimulatedClusters
         var cluster = SimulatedCluster.Stored(Api.Samples.Valid(Api.Samples.Read("documented.yaml")));
 
         // Whatever version is the newest: tests upgrade from this one.
-        var spec = cluster.Spec with { Version = "0.1.0" };
+        var spec = cluster.Spec with { Version = "0.8.0" };
         return new SimulatedCluster { Cluster = cluster with { Spec = change?.Invoke(spec) ?? spec } };
     }
 
-    /// <summary>A settled cluster whose version can change its acceptors.</summary>
+    /// <summary>A settled cluster with this many acceptors, on these hosts.</summary>
     public static SimulatedCluster Changeable(int acceptors = 3, params string[] hosts) => Settled(spec => spec with
     {
-        Version = "0.3.0",
         Acceptors = spec.Acceptors with { Replicas = acceptors },
         Placement = spec.Placement with { AcceptorNodes = hosts },
     });
@@ -39,8 +38,8 @@ internal static class SimulatedClusters
     public static SimulatedCluster Settled(NodeLayout layout, Func<ClusterSpec, ClusterSpec>? change = null) => Settled(documented =>
     {
         var spec = layout == NodeLayout.Combined
-            ? Api.Samples.Valid(Api.Samples.Read("combined.yaml")).Spec with { Version = "0.7.0" }
-            : documented with { Version = "0.6.0" };
+            ? Api.Samples.Valid(Api.Samples.Read("combined.yaml")).Spec with { Version = "0.8.0" }
+            : documented;
         return change?.Invoke(spec) ?? spec;
     });
 

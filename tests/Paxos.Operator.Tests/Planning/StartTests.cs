@@ -15,23 +15,21 @@ public sealed class StartTests
     private const string Place = "destination: {s3: {bucket: backups, prefix: a}}";
     private const string Source = "replicaOf: {endpoints: ['https://etcd1:2379']}";
 
-    [Theory]
-    [InlineData("0.7.0", true)]
-    [InlineData("0.6.0", false)]
-    public void Client_nodes_that_know_the_setting_get_roots_password_from_their_first_start(string version, bool isGiven)
+    [Fact]
+    public void Client_nodes_get_roots_password_from_their_first_start()
     {
-        var simulation = WithAuth(version);
+        var simulation = WithAuth();
 
         simulation.Run();
 
-        Assert.Equal(isGiven ? simulation.PodsWith(NodeNames.Client) : [], simulation.Pods.Values.Where(HasRoot));
+        Assert.Equal(simulation.PodsWith(NodeNames.Client), simulation.Pods.Values.Where(HasRoot));
         Assert.Empty(simulation.Done.OfType<DeletePod>());
     }
 
     [Fact]
     public void Client_nodes_wait_for_roots_Secret()
     {
-        var simulation = WithAuth("0.7.0");
+        var simulation = WithAuth();
         simulation.Secrets.Give("paxos-root", ("password", "somebody else's"));
         simulation.Run();
         Assert.Empty(simulation.PodsWith(NodeNames.Client));
@@ -45,7 +43,7 @@ public sealed class StartTests
     [Fact]
     public void A_running_cluster_gets_users_without_a_restart_even_if_its_status_was_lost()
     {
-        var simulation = WithAuth("0.7.0");
+        var simulation = WithAuth();
         simulation.Edit(spec => spec with { Insecure = true, Auth = new() });
         simulation.Run();
 
@@ -58,7 +56,7 @@ public sealed class StartTests
     [Fact]
     public void Roots_Secret_is_deleted_only_after_the_last_pod_that_mounts_it()
     {
-        var simulation = WithAuth("0.7.0");
+        var simulation = WithAuth();
         simulation.Run();
 
         simulation.Edit(spec => spec with { Insecure = true, Auth = new() });
@@ -96,7 +94,7 @@ public sealed class StartTests
     [InlineData("0.8.0", false)]
     public void Learners_that_would_wait_beside_a_replicas_archive_know_of_its_source(string version, bool knows)
     {
-        var text = Samples.With($"backup: {{{Place}}}\n{Source}").Replace("0.1.0", version, StringComparison.Ordinal);
+        var text = Samples.With($"backup: {{{Place}}}\n{Source}").Replace("0.8.0", version, StringComparison.Ordinal);
 
         Assert.Equal(knows, NodeStart.SourceFor(Samples.Valid(text).Spec, [NodeNames.Learner]) is not null);
     }
@@ -144,17 +142,16 @@ public sealed class StartTests
     }
 
     [Theory]
-    [InlineData("0.7.0", "allowEmpty: true", Source, null)]
-    [InlineData("0.6.0", "allowEmpty: true", Source, "0.6.0")]
-    [InlineData("0.7.0", "allowEmpty: true, revision: '55'", "", "55")]
-    [InlineData("0.7.0", "allowEmpty: true", $"backup: {{{Place}}}", null)]
-    [InlineData("0.7.0", "allowEmpty: true", "backup: {destination: {s3: {bucket: backups, prefix: b}}}", "s3://backups/b")]
-    [InlineData("0.7.0", "allowEmpty: false", "backup: {destination: {s3: {bucket: backups, prefix: b}}}", null)]
-    public void Fields_that_work_against_each_other_get_a_warning(string version, string restore, string other, string? value)
+    [InlineData("allowEmpty: true", Source, null)]
+    [InlineData("allowEmpty: true, revision: '55'", "", "55")]
+    [InlineData("allowEmpty: true", $"backup: {{{Place}}}", null)]
+    [InlineData("allowEmpty: true", "backup: {destination: {s3: {bucket: backups, prefix: b}}}", "s3://backups/b")]
+    [InlineData("allowEmpty: false", "backup: {destination: {s3: {bucket: backups, prefix: b}}}", null)]
+    public void Fields_that_work_against_each_other_get_a_warning(string restore, string other, string? value)
     {
         var text = Samples.With($"bootstrap: {{fromBackup: {{{Place}, {restore}}}}}").TrimEnd() + $"\n  {other}\n";
 
-        var read = ClusterReader.Read(text.Replace("0.1.0", version, StringComparison.Ordinal));
+        var read = ClusterReader.Read(text);
 
         Assert.Empty(read.Errors);
         Assert.Equal(value is null ? null : "bootstrap-conflict", read.Findings.SingleOrDefault()?.Rule);
@@ -163,10 +160,10 @@ public sealed class StartTests
 
     private static bool HasRoot(SimulatedPod pod) => pod.Setting(NodeStart.RootSetting) is not null;
 
-    private static SimulatedCluster WithAuth(string version)
+    private static SimulatedCluster WithAuth()
     {
         var simulation = SecureClusters.Empty(SecureClusters.ByOperator);
-        simulation.Edit(spec => spec with { Version = version, Auth = new() { Enabled = true } });
+        simulation.Edit(spec => spec with { Auth = new() { Enabled = true } });
         simulation.AppliesAccess = true;
         simulation.Access = new(
             IsEnabled: true,
@@ -179,7 +176,7 @@ public sealed class StartTests
     {
         var simulation = SimulatedClusters.Settled(layout, spec => spec with
         {
-            Version = "0.7.0",
+            Version = "0.8.0",
             ReplicaOf = new() { Endpoints = ["https://etcd1:2379"] },
             Bootstrap = new() { FromBackup = new() { Destination = new() { Volume = new() { ClaimName = "old" } }, AllowEmpty = true } },
         });

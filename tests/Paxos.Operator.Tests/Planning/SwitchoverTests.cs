@@ -23,7 +23,7 @@ public sealed class SwitchoverTests
     public SwitchoverTests()
     {
         simulation.Replicas["client1"] = ReplicaTests.Streaming;
-        simulation.Edit(spec => spec with { Version = "0.7.0", ReplicaOf = new() { Endpoints = ["https://etcd1:2379"] } });
+        simulation.Edit(spec => spec with { Version = "0.8.0", ReplicaOf = new() { Endpoints = ["https://etcd1:2379"] } });
         simulation.Run();
     }
 
@@ -140,7 +140,7 @@ public sealed class SwitchoverTests
     public void A_rolling_update_postpones_the_attempt_but_not_for_long(int minutes, string reason)
     {
         var before = simulation.Cluster.Spec.Version;
-        simulation.Edit(spec => spec with { Version = "0.7.1" });
+        simulation.Edit(spec => spec with { Version = "0.8.1" });
         Ask(true);
         Expect(PromotedCondition.Pending);
 

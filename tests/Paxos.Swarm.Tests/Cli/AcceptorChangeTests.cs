@@ -116,26 +116,23 @@ public sealed class AcceptorChangeTests : IAsyncLifetime, IDisposable
         Assert.Equal((1, 0), (outcome.ExitCode, docker.Deployments.Count));
         Assert.Contains("set spec.publish.clientFrom and deploy", outcome.Error, StringComparison.Ordinal);
 
-        static ClusterSpec Unpublished(ClusterSpec spec) => spec with { Version = "0.6.0", Publish = new PublishSpec() };
+        static ClusterSpec Unpublished(ClusterSpec spec) => spec with { Publish = new PublishSpec() };
     }
 
     [Fact]
-    public async Task Neither_an_old_file_nor_an_old_image_undoes_a_change()
+    public async Task An_old_file_does_not_undo_a_change()
     {
         Run("abcde");
         leader.Epoch = 1;
 
         var scale = await RunAsync("swarm", "scale", "clients=3", "-f", docker.WriteResource(client.Port, On("abc")));
-        var upgrade = await RunAsync("swarm", "upgrade", "--image", "paxos-node:0.1.0");
 
-        Assert.Equal((1, 1, 0, 0), (scale.ExitCode, upgrade.ExitCode, docker.Deployments.Count, docker.Updated.Count));
+        Assert.Equal((1, 0, 0), (scale.ExitCode, docker.Deployments.Count, docker.Updated.Count));
         Assert.Contains("has 3 and the stack has 5", scale.Error, StringComparison.Ordinal);
-        Assert.Contains("versions before 0.3.0 cannot read its data", upgrade.Error, StringComparison.Ordinal);
     }
 
     private static Func<ClusterSpec, ClusterSpec> On(string hosts) => spec => spec with
     {
-        Version = "0.3.0",
         Acceptors = spec.Acceptors with { Replicas = hosts.Length },
         Placement = spec.Placement with { AcceptorNodes = [.. hosts.Select(host => $"{host}")], LearnerNodes = ["a", "b"] },
     };

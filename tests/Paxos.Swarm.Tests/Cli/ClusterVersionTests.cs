@@ -14,12 +14,10 @@ public sealed class ClusterVersionTests : IDisposable
     public void Dispose() => docker.Dispose();
 
     [Theory]
-    [InlineData("0.8.0", "0.8", "0.7.0", "cluster version is 0.8")]
-    [InlineData("latest", "0.8", "0.7.0", "cluster version is 0.8")]
-    [InlineData("0.8.0", "0.7", "0.6.0", "cluster version is 0.7")]
-    [InlineData("0.8.0", "", "0.7.0", "none reports the cluster version")]
-    [InlineData("0.8.0", "", "0.6.0", "0.7.0 first")]
-    [InlineData("0.6.0", "", "0.8.0", "0.7.0 first")]
+    [InlineData("0.9.0", "0.9", "0.8.0", "cluster version is 0.9")]
+    [InlineData("latest", "0.9", "0.8.0", "cluster version is 0.9")]
+    [InlineData("0.9.0", "", "0.8.0", "none reports the cluster version")]
+    [InlineData("0.8.0", "0.7", "0.7.0", "0.8.0 and later")]
     public async Task A_version_that_cannot_run_is_refused_before_a_node_stops(
         string running, string clusterVersion, string target, string words)
     {
@@ -33,9 +31,9 @@ public sealed class ClusterVersionTests : IDisposable
     }
 
     [Theory]
-    [InlineData("0.8.0", "0.7", "0.7.0")]
-    [InlineData("0.8.1", "", "0.8.0")]
-    [InlineData("0.7.0", "", "0.8.0")]
+    [InlineData("0.9.0", "0.8", "0.8.0")]
+    [InlineData("0.9.1", "", "0.9.0")]
+    [InlineData("0.8.0", "", "0.9.0")]
     public async Task A_version_that_knows_the_cluster_version_is_installed(string running, string clusterVersion, string target)
     {
         await using var client = await FakeClientNode.StartAsync();
@@ -51,31 +49,47 @@ public sealed class ClusterVersionTests : IDisposable
     public async Task A_half_finished_upgrade_is_reverted_though_no_node_reports_a_version()
     {
         await using var client = await FakeClientNode.StartAsync();
-        docker.Run(FakeDocker.Documented(client.Port), image: "paxos-node:0.7.0");
-        docker.ChangeImage("learner1", "paxos-node:0.7.0", "paxos-node:0.8.0");
+        docker.Run(FakeDocker.Documented(client.Port), image: "paxos-node:0.8.0");
+        docker.ChangeImage("learner1", "paxos-node:0.8.0", "paxos-node:0.9.0");
 
-        var outcome = await UpgradeAsync("0.7.0");
+        var outcome = await UpgradeAsync("0.8.0");
 
         Assert.Equal(0, outcome.ExitCode);
         Assert.Equal(["learner1"], docker.Updated);
     }
 
+    [Theory]
+    [InlineData("upgrade --image paxos-node:0.8.0")]
+    [InlineData("upgrade --image paxos-node:0.9.0")]
+    [InlineData("deploy -f")]
+    public async Task A_stack_with_a_node_that_is_too_old_is_left_untouched(string command)
+    {
+        docker.Run(FakeDocker.Documented(6001));
+        docker.ChangeImage("learner1", "paxos-node:0.8.0", "paxos-node:0.7.0");
+        string[] file = command.EndsWith("-f", StringComparison.Ordinal) ? [docker.WriteResource(6001)] : [];
+
+        var outcome = await CommandLine.RunAsync(docker.Program, "", ["swarm", .. command.Split(' '), .. file]);
+
+        AssertRefused(outcome, "learner1", "0.7.0", "0.8.0 first");
+        Assert.Empty(docker.Deployments);
+    }
+
     // The node behind --endpoints may belong to another cluster.
     [Theory]
-    [InlineData(true, "cluster version is 0.8")]
+    [InlineData(true, "cluster version is 0.9")]
     [InlineData(false, "no node of the stack runs on this host")]
     public async Task A_stack_without_a_published_port_is_asked_through_a_container(bool hasContainer, string words)
     {
         await using var client = await FakeClientNode.StartAsync();
         await using var other = await FakeClientNode.StartAsync();
-        client.ClusterVersion = "0.8";
-        other.ClusterVersion = "0.7";
-        docker.Run(FakeDocker.Documented(client.Port, spec => spec with { Version = "0.8.0", Publish = new PublishSpec() }));
+        client.ClusterVersion = "0.9";
+        other.ClusterVersion = "0.8";
+        docker.Run(FakeDocker.Documented(client.Port, spec => spec with { Version = "0.9.0", Publish = new PublishSpec() }));
         docker.Write("container", hasContainer ? $"{client.Port}\n" : "");
 
-        var outcome = await UpgradeAsync("0.7.0", "--endpoints", $"127.0.0.1:{other.Port}");
+        var outcome = await UpgradeAsync("0.8.0", "--endpoints", $"127.0.0.1:{other.Port}");
 
-        AssertRefused(outcome, "0.7.0", words);
+        AssertRefused(outcome, "0.8.0", words);
     }
 
     [Theory]

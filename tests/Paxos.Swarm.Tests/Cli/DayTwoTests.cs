@@ -92,7 +92,7 @@ public sealed class DayTwoTests : IAsyncLifetime, IDisposable
     public async Task Any_command_reaches_a_stack_without_a_published_port_through_a_node_on_this_host()
     {
         docker.WriteHosts(FakeDocker.Host("host1id", "host1"));
-        docker.Run(FakeDocker.Documented(client.Port, spec => spec with { Version = "0.7.0", Publish = new() }));
+        docker.Run(FakeDocker.Documented(client.Port, spec => spec with { Version = "0.8.0", Publish = new() }));
         docker.Write("container", $"{client.Port}");
 
         var outcome = await CommandLine.RunAsync(docker.Program, "", "--endpoints", "swarm://paxos", "nodes");
@@ -129,7 +129,7 @@ public sealed class DayTwoTests : IAsyncLifetime, IDisposable
 
     private static Func<ClusterSpec, ClusterSpec> On(string learners) => spec => spec with
     {
-        Version = "0.6.0",
+        Version = "0.8.0",
         Placement = new() { AcceptorNodes = ["a", "b", "c"], LearnerNodes = [.. learners.Select(host => $"{host}")] },
     };
 

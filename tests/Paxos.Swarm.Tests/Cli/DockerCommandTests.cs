@@ -14,7 +14,7 @@ public sealed class DockerCommandTests : IDisposable
     [
         $"swarm deploy -f {Sample}",
         "swarm status",
-        "swarm upgrade --image paxos-node:0.6.0",
+        "swarm upgrade --image paxos-node:0.8.1",
         $"swarm scale learners=3 -f {Sample}",
     ];
 
@@ -106,7 +106,7 @@ public sealed class DockerCommandTests : IDisposable
 
     [Theory]
     [InlineData("swarm status")]
-    [InlineData("swarm upgrade --image paxos-node:0.6.0")]
+    [InlineData("swarm upgrade --image paxos-node:0.8.1")]
     public async Task A_stack_that_is_not_there_is_named(string verb)
     {
         var outcome = await RunAsync($"{verb} --stack orders");
@@ -158,7 +158,7 @@ public sealed class DockerCommandTests : IDisposable
         await RunAsync($"swarm deploy -f {docker.WriteResource(client.Port)}");
 
         Assert.Contains("    image: \"sha256:111\"\n", docker.Deployed, StringComparison.Ordinal);
-        Assert.Contains("        paxos.dev/image: \"paxos-node:0.1.0\"\n", docker.Deployed, StringComparison.Ordinal);
+        Assert.Contains("        paxos.dev/image: \"paxos-node:0.8.0\"\n", docker.Deployed, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -219,7 +219,7 @@ public sealed class DockerCommandTests : IDisposable
     [Theory]
     [InlineData("swarm deploy -f")]
     [InlineData("swarm scale learners=3 -f")]
-    [InlineData("swarm upgrade --image paxos-node:0.6.0")]
+    [InlineData("swarm upgrade --image paxos-node:0.8.1")]
     public async Task A_placement_on_two_hosts_is_rejected_and_both_are_named(string verb)
     {
         docker.Run(FakeDocker.Documented(6001));
@@ -239,33 +239,21 @@ public sealed class DockerCommandTests : IDisposable
     }
 
     [Fact]
-    public async Task A_deployment_does_not_change_the_acceptors_of_an_older_version()
-    {
-        docker.Run(FakeDocker.Documented(6001, spec => spec with { Acceptors = spec.Acceptors with { Replicas = 1 } }));
-
-        var outcome = await RunAsync($"swarm deploy -f {docker.WriteResource(6001)}");
-
-        Assert.Equal(1, outcome.ExitCode);
-        Assert.Matches("is 3 and the stack has 1, .+ This requires version 0.3.0 or later, and the nodes run 0.1.0", outcome.Error);
-        Assert.Empty(docker.Deployed);
-    }
-
-    [Fact]
     public async Task A_deployment_does_not_change_the_image()
     {
-        docker.Run(FakeDocker.Documented(6001), image: "paxos-node:0.6.0");
+        docker.Run(FakeDocker.Documented(6001), image: "paxos-node:0.8.1");
 
         var outcome = await RunAsync($"swarm deploy -f {docker.WriteResource(6001)}");
 
         Assert.Equal(1, outcome.ExitCode);
-        Assert.Contains("paxosctl swarm upgrade --stack paxos --image paxos-node:0.1.0", outcome.Error, StringComparison.Ordinal);
+        Assert.Contains("paxosctl swarm upgrade --stack paxos --image paxos-node:0.8.0", outcome.Error, StringComparison.Ordinal);
         Assert.Empty(docker.Deployed);
     }
 
     // 'docker stack deploy' asks the registry, and keeps its answer.
     [Theory]
-    [InlineData("paxos-node:0.1.0")]
-    [InlineData("paxos-node:0.1.0@sha256:0123")]
+    [InlineData("paxos-node:0.8.0")]
+    [InlineData("paxos-node:0.8.0@sha256:0123")]
     public async Task A_stack_that_is_as_its_resource_says_is_left_alone(string image)
     {
         await using var client = await FakeClientNode.StartAsync();
@@ -360,11 +348,11 @@ public sealed class DockerCommandTests : IDisposable
         docker.WriteHosts(FakeDocker.Host("host1id", "host1", labels), FakeDocker.Host("host2id", "host2"));
         docker.Run(
             FakeDocker.Documented(client.Port),
-            image: "paxos-node:0.6.0",
+            image: "paxos-node:0.8.1",
             host: node => node.StartsWith("proposer", StringComparison.Ordinal) ? "host2id" : "host1id");
-        docker.ChangeImage("proposer2", "paxos-node:0.6.0", "paxos-node:0.1.0");
+        docker.ChangeImage("proposer2", "paxos-node:0.8.1", "paxos-node:0.8.0");
 
-        var outcome = await RunAsync("swarm upgrade --image paxos-node:0.6.0");
+        var outcome = await RunAsync("swarm upgrade --image paxos-node:0.8.1");
 
         Assert.Equal(0, outcome.ExitCode);
         Assert.Contains(

@@ -44,13 +44,13 @@ internal sealed class FakeClientNode : ClientNode.ClientNodeBase, IAsyncDisposab
     /// <summary>Why it waits for its source, and refuses all other calls; null if it does not.</summary>
     public string? Wait { get; set; }
 
-    /// <summary>Null for a node that reports none.</summary>
+    /// <summary>Null for a cluster that serves, and says nothing of it in the list of nodes.</summary>
     public ServiceHealth? Health { get; set; }
 
     /// <summary>Whether a learner has all that the acceptors have trimmed.</summary>
     public Func<string, bool> HasCopy { get; set; } = _ => true;
 
-    /// <summary>Starts it; without a leader it is a node of a version that cannot change acceptors.</summary>
+    /// <summary>Starts it; without a leader it cannot show or change acceptors.</summary>
     public static async Task<FakeClientNode> StartAsync(FakeLeader? leader = null)
     {
         var client = new FakeClientNode();
@@ -80,7 +80,7 @@ internal sealed class FakeClientNode : ClientNode.ClientNodeBase, IAsyncDisposab
     public override Task<StatusResponse> Status(StatusRequest request, ServerCallContext context)
     {
         RefuseWhileWaiting();
-        return Task.FromResult(new StatusResponse { ClusterId = "00000000000000aa", Service = Health });
+        return Task.FromResult(new StatusResponse { ClusterId = "00000000000000aa", Service = Health ?? new() { State = "Serves" } });
     }
 
     public override Task<MemberStatusResponse> MemberStatus(MemberStatusRequest request, ServerCallContext context)

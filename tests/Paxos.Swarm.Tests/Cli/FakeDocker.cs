@@ -94,8 +94,8 @@ internal sealed class FakeDocker : IDisposable
         Write("swarm", """{"LocalNodeState":"active","ControlAvailable":true,"NodeID":"host1id"}""");
         WriteHosts(Host("host1id", "host1"));
         Write("network", "{}");
-        Write("images", "paxos-node:0.1.0 sha256:111\npaxos-node:0.6.0 sha256:222\npaxos-node:0.7.0 sha256:777\n");
-        Write("registry", "paxos-node:0.8.0 sha256:888\n");
+        Write("images", "paxos-node:0.8.0 sha256:111\npaxos-node:0.8.1 sha256:222\n");
+        Write("registry", "paxos-node:0.9.0 sha256:999\n");
     }
 
     /// <summary>The program.</summary>
@@ -143,7 +143,7 @@ internal sealed class FakeDocker : IDisposable
     public static PaxosCluster Documented(int clientPort, Func<ClusterSpec, ClusterSpec>? change = null)
     {
         var cluster = new StackCase("documented").Read();
-        var spec = cluster.Spec with { Version = "0.1.0", Publish = new PublishSpec { ClientFrom = clientPort }, Page = new() };
+        var spec = cluster.Spec with { Version = "0.8.0", Publish = new PublishSpec { ClientFrom = clientPort }, Page = new() };
         return cluster with { Spec = change?.Invoke(spec) ?? spec };
     }
 

@@ -29,7 +29,7 @@ public sealed class ReplicaCommandTests : IDisposable
         await using var client = await FakeClientNode.StartAsync();
         client.Replica = replica;
         var quotas = new StackCase("everything").Read().Spec.Quotas;
-        ClusterSpec Change(ClusterSpec spec) => spec with { Version = "0.6.0", ReplicaOf = namesSource ? Source : null, Quotas = quotas };
+        ClusterSpec Change(ClusterSpec spec) => spec with { ReplicaOf = namesSource ? Source : null, Quotas = quotas };
         docker.Run(FakeDocker.Documented(client.Port, Change));
 
         var outcome = await RunAsync($"swarm deploy --timeout 1s -f {docker.WriteResource(client.Port, Change)}");
@@ -39,22 +39,19 @@ public sealed class ReplicaCommandTests : IDisposable
     }
 
     [Fact]
-    public async Task A_replica_shows_its_lag_and_is_not_downgraded()
+    public async Task A_replica_shows_its_lag()
     {
         await using var client = await FakeClientNode.StartAsync();
         client.Replica = Streaming;
-        docker.Run(FakeDocker.Documented(client.Port, spec => spec with { Version = "0.6.0" }));
+        docker.Run(FakeDocker.Documented(client.Port));
 
         var text = (await RunAsync("swarm status")).Output;
         var json = JsonNode.Parse((await RunAsync("swarm status -o json")).Output)!;
-        var downgrade = await RunAsync("swarm upgrade --image paxos-node:0.5.0");
 
         Assert.Contains("Replica: Streaming. It follows.", text, StringComparison.Ordinal);
         Assert.EndsWith("Lag: 15 ms, at revision 90 of 92. Last compared: 2026-01-02 03:04:05Z.\n", text, StringComparison.Ordinal);
         Assert.DoesNotContain('\e', text);
         Assert.Equal(15, (int)json["replica"]!["lagMilliseconds"]!);
-        Assert.Contains("is a replica or has spec.replicaOf", downgrade.Error, StringComparison.Ordinal);
-        Assert.Empty(docker.Updated);
     }
 
     [Theory]
@@ -64,7 +61,7 @@ public sealed class ReplicaCommandTests : IDisposable
     public async Task Nothing_is_deployed_with_a_missing_secret_or_the_stack_as_its_own_source(string url, string words)
     {
         var source = new ReplicaSpec { Endpoints = [url], CaSecret = "etcd-ca" };
-        var resource = docker.WriteResource(FreePorts.Take(), spec => spec with { Version = "0.6.0", ReplicaOf = source });
+        var resource = docker.WriteResource(FreePorts.Take(), spec => spec with { ReplicaOf = source });
 
         var outcome = await RunAsync($"swarm deploy -f {resource}");
 
@@ -80,7 +77,7 @@ public sealed class ReplicaCommandTests : IDisposable
         await using var client = await FakeClientNode.StartAsync();
         client.Wait = "Promote the other, or restore.";
         var quotas = new StackCase("everything").Read().Spec.Quotas;
-        ClusterSpec Right(ClusterSpec spec) => spec with { Version = "0.7.0", ReplicaOf = Source, Quotas = quotas };
+        ClusterSpec Right(ClusterSpec spec) => spec with { ReplicaOf = Source, Quotas = quotas };
         docker.Run(FakeDocker.Documented(client.Port, spec => Right(spec) with { ReplicaOf = new() { Endpoints = ["https://typo:1"] } }));
         docker.Run(FakeDocker.Documented(client.Port, Right), afterDeployment: true);
         var resource = docker.WriteResource(client.Port, Right);
@@ -96,22 +93,14 @@ public sealed class ReplicaCommandTests : IDisposable
     }
 
     [Fact]
-    [Trait("Area", "slow")]
-    public async Task Learners_with_a_restore_learn_of_the_source_by_a_deployment_and_by_an_upgrade()
+    public void Learners_with_a_restore_learn_of_the_source()
     {
-        await using var client = await FakeClientNode.StartAsync();
         var restore = new FromBackupSpec { Destination = new() { S3 = new() { Bucket = "backups" } }, AllowEmpty = true };
-        PaxosCluster Of(string version) => FakeDocker.Documented(
-            client.Port, spec => spec with { Version = version, ReplicaOf = Source, Bootstrap = new() { FromBackup = restore } });
-        IEnumerable<string> WithSource(string version) => StackGenerator.Generate(Of(version)).Services
-            .Where(service => service.Environment.ContainsKey("PAXOS_REPLICA_OF")).Select(service => service.Name);
-        docker.Run(Of("0.6.0"));
+        var cluster = FakeDocker.Documented(6001, spec => spec with { ReplicaOf = Source, Bootstrap = new() { FromBackup = restore } });
 
-        await RunAsync("swarm upgrade --image paxos-node:0.7.0");
+        var told = StackGenerator.Generate(cluster).Services.Where(service => service.Environment.ContainsKey("PAXOS_REPLICA_OF"));
 
-        var upgraded = docker.Calls.Where(call => call.Contains("--env-add PAXOS_REPLICA_OF=https://etcd1:2379", StringComparison.Ordinal));
-        Assert.Equal(["learner1", "learner2"], upgraded.Select(call => call.Split('_')[^1]));
-        Assert.Equal(["learner1", "learner2"], WithSource("0.7.0").Except(WithSource("0.6.0")));
+        Assert.Equal(["learner1", "learner2", "client1", "client2"], told.Select(service => service.Name));
     }
 
     private Task<Outcome> RunAsync(string verb) => CommandLine.RunAsync(docker.Program, "", verb.Split(' '));

@@ -105,7 +105,7 @@ public sealed class SwarmCommandTests : IDisposable
             [
                 "paxosctl: standard input has 3 errors:",
                 "  line 8, column 3: spec has no field 'vresion'. Did you mean 'version'?",
-                "  line 8, column 3: spec.version is missing. It must be at most 63 characters: a version such as 0.1.0 or 1.2.0-rc.1, "
+                "  line 8, column 3: spec.version is missing. It must be at most 63 characters: a version such as 0.9.0 or 1.2.0-rc.1, "
                     + "in quotes.",
                 "  line 53, column 17: The ports from spec.publish.clientFrom must not overlap the web UI ports. The client ports are "
                     + "6001–6002, and the web UI ports are 6000–6009 (spec.publish.webFrom).",

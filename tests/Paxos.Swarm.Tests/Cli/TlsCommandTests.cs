@@ -64,8 +64,6 @@ public sealed class TlsCommandTests : IAsyncLifetime, IDisposable
         await AssertRefusedAsync("is CertManager.", "deploy", new() { Source = TlsSource.CertManager, IssuerRef = new() { Name = "c" } });
         await AssertRefusedAsync("It is Secrets.", "generate", new() { Source = TlsSource.Secrets, NodesSecret = "nodes" });
         await AssertRefusedAsync("spec.tls.serverSecret must not be set", "deploy", Required with { ServerSecret = "public" });
-        await AssertRefusedAsync(
-            "needs spec.publish.clientFrom", "deploy", Required, spec => WithUsers(spec) with { Publish = new(), Version = "0.6.0" });
         await AssertRefusedAsync("no certificates to renew", "renew", new());
         await AssertRefusedAsync("There is no stack 'paxos'", "renew", Required);
         Assert.False(Folder.Exists);
@@ -181,33 +179,19 @@ public sealed class TlsCommandTests : IAsyncLifetime, IDisposable
     }
 
     [Fact]
-    public async Task A_version_without_TLS_is_no_way_back()
+    public async Task Client_nodes_of_a_new_stack_get_roots_password()
     {
-        await RunWithTlsAsync();
-
-        var outcome = await CommandLine.RunAsync(docker.Program, "", "swarm", "upgrade", "--image", "paxos-node:0.3.0");
-
-        Assert.Contains("uses TLS, which requires version 0.4.0", outcome.Error, StringComparison.Ordinal);
-        Assert.Empty(docker.Updated);
-    }
-
-    [Theory]
-    [InlineData("0.7.0", "client1 client2")]
-    [InlineData("0.6.0", "")]
-    public async Task Client_nodes_of_a_new_stack_get_roots_password_if_they_know_the_setting(string version, string nodes)
-    {
-        var outcome = await RunAsync("generate", spec => WithUsers(spec) with { Version = version, Tls = Required });
+        var outcome = await RunAsync("generate", spec => WithUsers(spec) with { Tls = Required });
 
         var stack = YamlJson.Read(outcome.Output).Single();
         var given = stack["services"]!.AsObject().Where(service => service.Value!["environment"]![RootVariable] is not null).ToList();
-        Assert.Equal(nodes, string.Join(' ', given.Select(service => service.Key)));
+        Assert.Equal("client1 client2", string.Join(' ', given.Select(service => service.Key)));
         Assert.All(given, service =>
         {
             var mount = service.Value!["secrets"]!.AsArray()[^1]!;
             Assert.Equal($"/run/secrets/{mount["target"]}", (string?)service.Value["environment"]![RootVariable]);
             Assert.Equal(Path.Combine(Folder.Root, "root-password"), (string?)stack["secrets"]![(string)mount["source"]!]!["file"]);
         });
-        Assert.Equal(given.Count == 0, VersionSettings.Change(version, [RootVariable], isOpen: false).Removed.Contains(RootVariable));
     }
 
     // A renewal lists all that differs, and stops before it calls a node.
@@ -216,7 +200,7 @@ public sealed class TlsCommandTests : IAsyncLifetime, IDisposable
     [InlineData(false)]
     public async Task A_running_stack_neither_gains_nor_loses_roots_first_password(bool hasIt)
     {
-        static ClusterSpec Change(ClusterSpec spec) => WithUsers(spec) with { Version = "0.7.0", Tls = Required };
+        static ClusterSpec Change(ClusterSpec spec) => WithUsers(spec) with { Tls = Required };
         var stack = await GenerateAsync(Required);
         docker.Run(FakeDocker.Documented(client.Port, Change), change: service =>
         {
@@ -231,7 +215,7 @@ public sealed class TlsCommandTests : IAsyncLifetime, IDisposable
         Assert.Contains("differs from the stack in OTHER.", outcome.Error, StringComparison.Ordinal);
     }
 
-    private static Func<ClusterSpec, ClusterSpec> Spec(TlsSpec tls) => spec => spec with { Version = "0.6.0", Tls = tls };
+    private static Func<ClusterSpec, ClusterSpec> Spec(TlsSpec tls) => spec => spec with { Tls = tls };
 
     private static ClusterSpec WithUsers(ClusterSpec spec) => spec with { Auth = new() { Enabled = true } };
 

@@ -7,8 +7,8 @@ namespace Paxos.Swarm.Tests.Cli;
 [Trait("Area", "slow")]
 public sealed class UpgradeCommandTests : IDisposable
 {
-    private const string Old = "paxos-node:0.1.0";
-    private const string New = "paxos-node:0.6.0";
+    private const string Old = "paxos-node:0.8.0";
+    private const string New = "paxos-node:0.8.1";
     private const string NewId = "sha256:222";
 
     private readonly FakeDocker docker = new();
@@ -30,9 +30,8 @@ public sealed class UpgradeCommandTests : IDisposable
         Assert.Equal(["proposer1"], client.Transfers);
         Assert.Contains(
             "service update --detach --quiet --with-registry-auth --no-resolve-image --image sha256:222 --label-add "
-            + $"com.docker.stack.image={New} --label-add paxos.dev/image={New} --label-add paxos.dev/version=0.6.0 --container-label-add "
-            + "paxos.dev/version=0.6.0 --env-add PAXOS_QUOTA_COMPACTION=true --env-add PAXOS_AUTO_COMPACTION_MODE=periodic "
-            + "--env-add PAXOS_AUTO_COMPACTION_RETENTION=1h paxos_acceptor1",
+            + $"com.docker.stack.image={New} --label-add paxos.dev/image={New} --label-add paxos.dev/version=0.8.1 --container-label-add "
+            + "paxos.dev/version=0.8.1 paxos_acceptor1",
             docker.Calls);
         Assert.Contains("Transferring leadership away from proposer1.", outcome.Error, StringComparison.Ordinal);
     }
@@ -84,10 +83,10 @@ public sealed class UpgradeCommandTests : IDisposable
         await using var client = await FakeClientNode.StartAsync();
         docker.Run(FakeDocker.Documented(client.Port));
 
-        var outcome = await UpgradeAsync("paxos-node:0.6.9");
+        var outcome = await UpgradeAsync("paxos-node:0.8.9");
 
         Assert.Equal(1, outcome.ExitCode);
-        Assert.Contains("No such image: paxos-node:0.6.9", outcome.Error, StringComparison.Ordinal);
+        Assert.Contains("No such image: paxos-node:0.8.9", outcome.Error, StringComparison.Ordinal);
         Assert.Empty(docker.Updated);
     }
 
@@ -140,30 +139,30 @@ public sealed class UpgradeCommandTests : IDisposable
     public async Task An_image_of_a_registry_is_pinned_by_its_digest_and_pulled_where_it_is_missing()
     {
         await using var client = await FakeClientNode.StartAsync();
-        docker.Run(FakeDocker.Documented(client.Port), image: "r:5000/paxos-node:0.6.0@sha256:d3");
-        docker.ChangeImage("client1", "r:5000/paxos-node:0.6.0@sha256:d3", "r:5000/paxos-node:0.5.0");
-        docker.Write("registry", "r:5000/paxos-node:0.6.0 sha256:333 r:5000/paxos-node@sha256:d3\n");
+        docker.Run(FakeDocker.Documented(client.Port), image: "r:5000/paxos-node:0.8.1@sha256:d3");
+        docker.ChangeImage("client1", "r:5000/paxos-node:0.8.1@sha256:d3", "r:5000/paxos-node:0.8.0");
+        docker.Write("registry", "r:5000/paxos-node:0.8.1 sha256:333 r:5000/paxos-node@sha256:d3\n");
 
-        var outcome = await UpgradeAsync("r:5000/paxos-node:0.6.0");
+        var outcome = await UpgradeAsync("r:5000/paxos-node:0.8.1");
 
         Assert.Equal(0, outcome.ExitCode);
-        Assert.Contains(docker.Calls, call => call.Contains(" --image r:5000/paxos-node:0.6.0@sha256:d3 ", StringComparison.Ordinal));
+        Assert.Contains(docker.Calls, call => call.Contains(" --image r:5000/paxos-node:0.8.1@sha256:d3 ", StringComparison.Ordinal));
     }
 
     // Docker 29 keeps images in containerd's store, where every one has such a digest.
     [Theory]
     [InlineData(1, false, "sha256:333")]
-    [InlineData(2, true, "r:5000/paxos-node:0.6.0@sha256:333")]
-    [InlineData(2, false, "r:5000/paxos-node:0.6.0")]
+    [InlineData(2, true, "r:5000/paxos-node:0.8.1@sha256:333")]
+    [InlineData(2, false, "r:5000/paxos-node:0.8.1")]
     public async Task A_digest_that_equals_the_id_pins_only_what_a_registry_has(int hosts, bool isPushed, string pinned)
     {
         await using var client = await FakeClientNode.StartAsync();
         docker.WriteHosts([.. Enumerable.Range(1, hosts).Select(number => FakeDocker.Host($"host{number}id", $"host{number}"))]);
         docker.Run(FakeDocker.Documented(client.Port));
-        docker.Write("images", "r:5000/paxos-node:0.6.0 sha256:333 r:5000/paxos-node@sha256:333\n");
+        docker.Write("images", "r:5000/paxos-node:0.8.1 sha256:333 r:5000/paxos-node@sha256:333\n");
         docker.Write("registry", isPushed ? "r:5000/paxos-node@sha256:333 sha256:333\n" : "");
 
-        await UpgradeAsync("r:5000/paxos-node:0.6.0");
+        await UpgradeAsync("r:5000/paxos-node:0.8.1");
 
         Assert.Contains(docker.Calls, call => call.Contains($" --image {pinned} ", StringComparison.Ordinal));
     }

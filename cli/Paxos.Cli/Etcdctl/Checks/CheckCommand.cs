@@ -132,7 +132,7 @@ internal static class CheckCommand
             MaxResponseContentBufferSize = MetricsBytesMax,
         };
         var address = new Uri(endpoint.Uri, "metrics");
-        var problem = "does not have this metric. Name an etcd, or a node of 0.3.0 or later, as the first endpoint.";
+        var problem = "does not have this metric. Name an etcd or a client node as the first endpoint.";
         try
         {
             foreach (var line in (await client.GetStringAsync(address, cancellationToken)).Split('\n'))

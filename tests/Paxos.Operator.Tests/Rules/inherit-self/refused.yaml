@@ -3,7 +3,7 @@ kind: PaxosCluster
 metadata:
   name: orders
 spec:
-  version: "0.6.0"
+  version: "0.8.0"
   image:
     repository: paxos-node
   acceptors:

@@ -3,7 +3,7 @@ kind: PaxosCluster
 metadata:
   name: orders
 spec:
-  version: "0.2.0"
+  version: "0.8.1"
   image:
     repository: paxos-node
   acceptors:

@@ -4,7 +4,7 @@ metadata:
   name: orders
 spec:
   replicaOf: {endpoints: ["https://etcd1:2379"], caSecret: etcd-ca}
-  version: "0.6.0"
+  version: "0.8.0"
   image: {repository: paxos-node}
   layout: Combined
   preferredLeaders: [acceptor2]

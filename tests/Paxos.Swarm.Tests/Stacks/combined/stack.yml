@@ -3,7 +3,7 @@
 version: "3.8"
 services:
   acceptor1:
-    image: "paxos-node:0.6.0"
+    image: "paxos-node:0.8.0"
     hostname: acceptor1
     command:
     - "--name"
@@ -87,7 +87,7 @@ services:
       paxos.dev/cluster: orders
       paxos.dev/role: acceptor
       paxos.dev/node: acceptor1
-      paxos.dev/version: "0.6.0"
+      paxos.dev/version: "0.8.0"
     deploy:
       mode: replicated
       replicas: 1
@@ -96,7 +96,7 @@ services:
         paxos.dev/cluster: orders
         paxos.dev/role: acceptor
         paxos.dev/node: acceptor1
-        paxos.dev/version: "0.6.0"
+        paxos.dev/version: "0.8.0"
       placement:
         constraints:
         - "node.labels.orders.acceptor1 == true"
@@ -118,7 +118,7 @@ services:
         failure_action: pause
         monitor: "30s"
   acceptor2:
-    image: "paxos-node:0.6.0"
+    image: "paxos-node:0.8.0"
     hostname: acceptor2
     command:
     - "--name"
@@ -202,7 +202,7 @@ services:
       paxos.dev/cluster: orders
       paxos.dev/role: acceptor
       paxos.dev/node: acceptor2
-      paxos.dev/version: "0.6.0"
+      paxos.dev/version: "0.8.0"
     deploy:
       mode: replicated
       replicas: 1
@@ -211,7 +211,7 @@ services:
         paxos.dev/cluster: orders
         paxos.dev/role: acceptor
         paxos.dev/node: acceptor2
-        paxos.dev/version: "0.6.0"
+        paxos.dev/version: "0.8.0"
       placement:
         constraints:
         - "node.labels.orders.acceptor2 == true"
@@ -233,7 +233,7 @@ services:
         failure_action: pause
         monitor: "30s"
   acceptor3:
-    image: "paxos-node:0.6.0"
+    image: "paxos-node:0.8.0"
     hostname: acceptor3
     command:
     - "--name"
@@ -317,7 +317,7 @@ services:
       paxos.dev/cluster: orders
       paxos.dev/role: acceptor
       paxos.dev/node: acceptor3
-      paxos.dev/version: "0.6.0"
+      paxos.dev/version: "0.8.0"
     deploy:
       mode: replicated
       replicas: 1
@@ -326,7 +326,7 @@ services:
         paxos.dev/cluster: orders
         paxos.dev/role: acceptor
         paxos.dev/node: acceptor3
-        paxos.dev/version: "0.6.0"
+        paxos.dev/version: "0.8.0"
       placement:
         constraints:
         - "node.labels.orders.acceptor3 == true"

@@ -3,7 +3,7 @@
 version: "3.8"
 services:
   proposer1:
-    image: "paxos-node:0.1.0"
+    image: "paxos-node:0.8.0"
     hostname: proposer1
     command:
     - "--name"
@@ -55,7 +55,7 @@ services:
       paxos.dev/cluster: orders
       paxos.dev/role: proposer
       paxos.dev/node: proposer1
-      paxos.dev/version: "0.1.0"
+      paxos.dev/version: "0.8.0"
     deploy:
       mode: replicated
       replicas: 1
@@ -64,7 +64,7 @@ services:
         paxos.dev/cluster: orders
         paxos.dev/role: proposer
         paxos.dev/node: proposer1
-        paxos.dev/version: "0.1.0"
+        paxos.dev/version: "0.8.0"
       resources:
         reservations:
           cpus: "0.1"
@@ -83,7 +83,7 @@ services:
         failure_action: pause
         monitor: "30s"
   proposer2:
-    image: "paxos-node:0.1.0"
+    image: "paxos-node:0.8.0"
     hostname: proposer2
     command:
     - "--name"
@@ -135,7 +135,7 @@ services:
       paxos.dev/cluster: orders
       paxos.dev/role: proposer
       paxos.dev/node: proposer2
-      paxos.dev/version: "0.1.0"
+      paxos.dev/version: "0.8.0"
     deploy:
       mode: replicated
       replicas: 1
@@ -144,7 +144,7 @@ services:
         paxos.dev/cluster: orders
         paxos.dev/role: proposer
         paxos.dev/node: proposer2
-        paxos.dev/version: "0.1.0"
+        paxos.dev/version: "0.8.0"
       resources:
         reservations:
           cpus: "0.1"
@@ -163,7 +163,7 @@ services:
         failure_action: pause
         monitor: "30s"
   acceptor1:
-    image: "paxos-node:0.1.0"
+    image: "paxos-node:0.8.0"
     hostname: acceptor1
     command:
     - "--name"
@@ -220,7 +220,7 @@ services:
       paxos.dev/cluster: orders
       paxos.dev/role: acceptor
       paxos.dev/node: acceptor1
-      paxos.dev/version: "0.1.0"
+      paxos.dev/version: "0.8.0"
     deploy:
       mode: replicated
       replicas: 1
@@ -229,7 +229,7 @@ services:
         paxos.dev/cluster: orders
         paxos.dev/role: acceptor
         paxos.dev/node: acceptor1
-        paxos.dev/version: "0.1.0"
+        paxos.dev/version: "0.8.0"
       placement:
         constraints:
         - "node.hostname == host-a"
@@ -254,7 +254,7 @@ services:
         failure_action: pause
         monitor: "30s"
   acceptor2:
-    image: "paxos-node:0.1.0"
+    image: "paxos-node:0.8.0"
     hostname: acceptor2
     command:
     - "--name"
@@ -311,7 +311,7 @@ services:
       paxos.dev/cluster: orders
       paxos.dev/role: acceptor
       paxos.dev/node: acceptor2
-      paxos.dev/version: "0.1.0"
+      paxos.dev/version: "0.8.0"
     deploy:
       mode: replicated
       replicas: 1
@@ -320,7 +320,7 @@ services:
         paxos.dev/cluster: orders
         paxos.dev/role: acceptor
         paxos.dev/node: acceptor2
-        paxos.dev/version: "0.1.0"
+        paxos.dev/version: "0.8.0"
       placement:
         constraints:
         - "node.hostname == host-b"
@@ -345,7 +345,7 @@ services:
         failure_action: pause
         monitor: "30s"
   acceptor3:
-    image: "paxos-node:0.1.0"
+    image: "paxos-node:0.8.0"
     hostname: acceptor3
     command:
     - "--name"
@@ -402,7 +402,7 @@ services:
       paxos.dev/cluster: orders
       paxos.dev/role: acceptor
       paxos.dev/node: acceptor3
-      paxos.dev/version: "0.1.0"
+      paxos.dev/version: "0.8.0"
     deploy:
       mode: replicated
       replicas: 1
@@ -411,7 +411,7 @@ services:
         paxos.dev/cluster: orders
         paxos.dev/role: acceptor
         paxos.dev/node: acceptor3
-        paxos.dev/version: "0.1.0"
+        paxos.dev/version: "0.8.0"
       placement:
         constraints:
         - "node.hostname == host-c"
@@ -436,7 +436,7 @@ services:
         failure_action: pause
         monitor: "30s"
   acceptor4:
-    image: "paxos-node:0.1.0"
+    image: "paxos-node:0.8.0"
     hostname: acceptor4
     command:
     - "--name"
@@ -493,7 +493,7 @@ services:
       paxos.dev/cluster: orders
       paxos.dev/role: acceptor
       paxos.dev/node: acceptor4
-      paxos.dev/version: "0.1.0"
+      paxos.dev/version: "0.8.0"
     deploy:
       mode: replicated
       replicas: 1
@@ -502,7 +502,7 @@ services:
         paxos.dev/cluster: orders
         paxos.dev/role: acceptor
         paxos.dev/node: acceptor4
-        paxos.dev/version: "0.1.0"
+        paxos.dev/version: "0.8.0"
       placement:
         constraints:
         - "node.hostname == host-d"
@@ -527,7 +527,7 @@ services:
         failure_action: pause
         monitor: "30s"
   acceptor5:
-    image: "paxos-node:0.1.0"
+    image: "paxos-node:0.8.0"
     hostname: acceptor5
     command:
     - "--name"
@@ -584,7 +584,7 @@ services:
       paxos.dev/cluster: orders
       paxos.dev/role: acceptor
       paxos.dev/node: acceptor5
-      paxos.dev/version: "0.1.0"
+      paxos.dev/version: "0.8.0"
     deploy:
       mode: replicated
       replicas: 1
@@ -593,7 +593,7 @@ services:
         paxos.dev/cluster: orders
         paxos.dev/role: acceptor
         paxos.dev/node: acceptor5
-        paxos.dev/version: "0.1.0"
+        paxos.dev/version: "0.8.0"
       placement:
         constraints:
         - "node.hostname == host-e.example.com"
@@ -618,7 +618,7 @@ services:
         failure_action: pause
         monitor: "30s"
   learner1:
-    image: "paxos-node:0.1.0"
+    image: "paxos-node:0.8.0"
     hostname: learner1
     command:
     - "--name"
@@ -675,7 +675,7 @@ services:
       paxos.dev/cluster: orders
       paxos.dev/role: learner
       paxos.dev/node: learner1
-      paxos.dev/version: "0.1.0"
+      paxos.dev/version: "0.8.0"
     deploy:
       mode: replicated
       replicas: 1
@@ -684,7 +684,7 @@ services:
         paxos.dev/cluster: orders
         paxos.dev/role: learner
         paxos.dev/node: learner1
-        paxos.dev/version: "0.1.0"
+        paxos.dev/version: "0.8.0"
       placement:
         constraints:
         - "node.hostname == host-a"
@@ -706,7 +706,7 @@ services:
         failure_action: pause
         monitor: "30s"
   learner2:
-    image: "paxos-node:0.1.0"
+    image: "paxos-node:0.8.0"
     hostname: learner2
     command:
     - "--name"
@@ -763,7 +763,7 @@ services:
       paxos.dev/cluster: orders
       paxos.dev/role: learner
       paxos.dev/node: learner2
-      paxos.dev/version: "0.1.0"
+      paxos.dev/version: "0.8.0"
     deploy:
       mode: replicated
       replicas: 1
@@ -772,7 +772,7 @@ services:
         paxos.dev/cluster: orders
         paxos.dev/role: learner
         paxos.dev/node: learner2
-        paxos.dev/version: "0.1.0"
+        paxos.dev/version: "0.8.0"
       placement:
         constraints:
         - "node.hostname == host-b"
@@ -794,7 +794,7 @@ services:
         failure_action: pause
         monitor: "30s"
   learner3:
-    image: "paxos-node:0.1.0"
+    image: "paxos-node:0.8.0"
     hostname: learner3
     command:
     - "--name"
@@ -851,7 +851,7 @@ services:
       paxos.dev/cluster: orders
       paxos.dev/role: learner
       paxos.dev/node: learner3
-      paxos.dev/version: "0.1.0"
+      paxos.dev/version: "0.8.0"
     deploy:
       mode: replicated
       replicas: 1
@@ -860,7 +860,7 @@ services:
         paxos.dev/cluster: orders
         paxos.dev/role: learner
         paxos.dev/node: learner3
-        paxos.dev/version: "0.1.0"
+        paxos.dev/version: "0.8.0"
       placement:
         constraints:
         - "node.hostname == host-c"
@@ -882,7 +882,7 @@ services:
         failure_action: pause
         monitor: "30s"
   client1:
-    image: "paxos-node:0.1.0"
+    image: "paxos-node:0.8.0"
     hostname: client1
     command:
     - "--name"
@@ -938,7 +938,7 @@ services:
       paxos.dev/cluster: orders
       paxos.dev/role: client
       paxos.dev/node: client1
-      paxos.dev/version: "0.1.0"
+      paxos.dev/version: "0.8.0"
     deploy:
       mode: replicated
       replicas: 1
@@ -947,7 +947,7 @@ services:
         paxos.dev/cluster: orders
         paxos.dev/role: client
         paxos.dev/node: client1
-        paxos.dev/version: "0.1.0"
+        paxos.dev/version: "0.8.0"
       resources:
         reservations:
           cpus: "0.1"
@@ -966,7 +966,7 @@ services:
         failure_action: pause
         monitor: "30s"
   client2:
-    image: "paxos-node:0.1.0"
+    image: "paxos-node:0.8.0"
     hostname: client2
     command:
     - "--name"
@@ -1022,7 +1022,7 @@ services:
       paxos.dev/cluster: orders
       paxos.dev/role: client
       paxos.dev/node: client2
-      paxos.dev/version: "0.1.0"
+      paxos.dev/version: "0.8.0"
     deploy:
       mode: replicated
       replicas: 1
@@ -1031,7 +1031,7 @@ services:
         paxos.dev/cluster: orders
         paxos.dev/role: client
         paxos.dev/node: client2
-        paxos.dev/version: "0.1.0"
+        paxos.dev/version: "0.8.0"
       resources:
         reservations:
           cpus: "0.1"

@@ -3,7 +3,7 @@ kind: PaxosCluster
 metadata:
   name: single
 spec:
-  version: "0.1.0"
+  version: "0.8.0"
   image:
     repository: registry.example.com:5000/store/paxos-node
   acceptors:

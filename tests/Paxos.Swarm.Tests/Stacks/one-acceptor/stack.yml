@@ -3,7 +3,7 @@
 version: "3.8"
 services:
   proposer1:
-    image: "registry.example.com:5000/store/paxos-node:0.1.0"
+    image: "registry.example.com:5000/store/paxos-node:0.8.0"
     hostname: proposer1
     command:
     - "--name"
@@ -50,7 +50,7 @@ services:
       paxos.dev/cluster: single
       paxos.dev/role: proposer
       paxos.dev/node: proposer1
-      paxos.dev/version: "0.1.0"
+      paxos.dev/version: "0.8.0"
     deploy:
       mode: replicated
       replicas: 1
@@ -59,7 +59,7 @@ services:
         paxos.dev/cluster: single
         paxos.dev/role: proposer
         paxos.dev/node: proposer1
-        paxos.dev/version: "0.1.0"
+        paxos.dev/version: "0.8.0"
       resources:
         reservations:
           cpus: "0.1"
@@ -78,7 +78,7 @@ services:
         failure_action: pause
         monitor: "30s"
   acceptor1:
-    image: "registry.example.com:5000/store/paxos-node:0.1.0"
+    image: "registry.example.com:5000/store/paxos-node:0.8.0"
     hostname: acceptor1
     command:
     - "--name"
@@ -130,7 +130,7 @@ services:
       paxos.dev/cluster: single
       paxos.dev/role: acceptor
       paxos.dev/node: acceptor1
-      paxos.dev/version: "0.1.0"
+      paxos.dev/version: "0.8.0"
     deploy:
       mode: replicated
       replicas: 1
@@ -139,7 +139,7 @@ services:
         paxos.dev/cluster: single
         paxos.dev/role: acceptor
         paxos.dev/node: acceptor1
-        paxos.dev/version: "0.1.0"
+        paxos.dev/version: "0.8.0"
       placement:
         constraints:
         - "node.labels.single.acceptor1 == true"
@@ -161,7 +161,7 @@ services:
         failure_action: pause
         monitor: "30s"
   learner1:
-    image: "registry.example.com:5000/store/paxos-node:0.1.0"
+    image: "registry.example.com:5000/store/paxos-node:0.8.0"
     hostname: learner1
     command:
     - "--name"
@@ -213,7 +213,7 @@ services:
       paxos.dev/cluster: single
       paxos.dev/role: learner
       paxos.dev/node: learner1
-      paxos.dev/version: "0.1.0"
+      paxos.dev/version: "0.8.0"
     deploy:
       mode: replicated
       replicas: 1
@@ -222,7 +222,7 @@ services:
         paxos.dev/cluster: single
         paxos.dev/role: learner
         paxos.dev/node: learner1
-        paxos.dev/version: "0.1.0"
+        paxos.dev/version: "0.8.0"
       placement:
         constraints:
         - "node.labels.single.learner1 == true"
@@ -244,7 +244,7 @@ services:
         failure_action: pause
         monitor: "30s"
   client1:
-    image: "registry.example.com:5000/store/paxos-node:0.1.0"
+    image: "registry.example.com:5000/store/paxos-node:0.8.0"
     hostname: client1
     command:
     - "--name"
@@ -296,7 +296,7 @@ services:
       paxos.dev/cluster: single
       paxos.dev/role: client
       paxos.dev/node: client1
-      paxos.dev/version: "0.1.0"
+      paxos.dev/version: "0.8.0"
     deploy:
       mode: replicated
       replicas: 1
@@ -305,7 +305,7 @@ services:
         paxos.dev/cluster: single
         paxos.dev/role: client
         paxos.dev/node: client1
-        paxos.dev/version: "0.1.0"
+        paxos.dev/version: "0.8.0"
       resources:
         reservations:
           cpus: "0.1"
