@@ -1,5 +1,6 @@
-using System.Text.Json.Nodes;
+using System.Text.Json;
 using Grpc.Core;
+using Paxos.Api.Status;
 using Paxos.Cli.CommandLine;
 using Paxos.Cli.Connections;
 using Paxos.Cli.Security;
@@ -30,20 +31,20 @@ internal sealed class LearnerPorts(DockerCli docker, StackAccess access, SwarmHo
     /// <summary>Finds a learner that refuses to start with an empty store, as beside the backups of an earlier cluster.</summary>
     public async Task<(StackService Learner, string Reason)?> FindRefusalAsync(CancellationToken cancellationToken) =>
         Learners.FirstOrDefault(it => it.Variables.Contains(NodeImage.VariableOf("archive"))) is { } learner
-        && await ReadStatusAsync(learner, cancellationToken) is { } status && status["start"] is not null
-            ? (learner, (string?)status["reason"] ?? "")
+        && await ReadStatusAsync(learner, cancellationToken) is { Start: not null } status
+            ? (learner, status.Reason)
             : null;
 
     /// <summary>A learner's status.json; null if there is no way to it, or it does not respond.</summary>
-    public async Task<JsonNode?> ReadStatusAsync(StackService learner, CancellationToken cancellationToken)
+    public async Task<NodeReport?> ReadStatusAsync(StackService learner, CancellationToken cancellationToken)
     {
         try
         {
             var response = !HasWay ? null : await CallAsync(
                 learner, (invoker, it) => new Admin.AdminClient(invoker).GetStatusAsync(new(), it), StatusTimeout, cancellationToken);
-            return response is null ? null : JsonNode.Parse(response.Json);
+            return response is null ? null : NodeReport.Parse(response.Json);
         }
-        catch (RpcException)
+        catch (Exception failure) when (failure is RpcException or JsonException)
         {
             cancellationToken.ThrowIfCancellationRequested();
             return null;

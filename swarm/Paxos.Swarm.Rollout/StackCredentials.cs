@@ -96,9 +96,9 @@ internal sealed class StackCredentials(
             {
                 var status = await ports.ReadStatusAsync(service, cancellationToken)
                     ?? await members.ReadStatusAsync(service.Node, cancellationToken);
-                if ((bool?)status?["ready"] == true && status["learner"] is { } learner)
+                if (status is { Ready: true, Learner: { } learner })
                 {
-                    isRestored = learner["restoredFrom"] is not null || (long?)learner["revision"] >= NodeStart.RevisionBump;
+                    isRestored = learner.RestoredFrom is not null || learner.Revision >= NodeStart.RevisionBump;
                     return null;
                 }
             }

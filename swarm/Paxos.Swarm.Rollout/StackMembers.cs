@@ -1,5 +1,6 @@
 using System.Diagnostics;
-using System.Text.Json.Nodes;
+using System.Text.Json;
+using Paxos.Api.Status;
 using Paxos.Cli.Commands;
 using Paxos.Cli.Connections;
 using Paxos.Cli.Failures;
@@ -80,7 +81,7 @@ internal sealed class StackMembers : IDisposable
         {
             var status = await OwnConnection.CallAsync(
                 Effect.None, (channel, options) => channel.Node.StatusAsync(new(), options), cancellationToken);
-            var serves = status.Service.State == ServiceHealthOutput.DoesNotServe ? Serving.No : Serving.Yes;
+            var serves = status.Service.State == ServiceStatus.DoesNotServe ? Serving.No : Serving.Yes;
             var reason = PrintableText.FromText($"the cluster {status.Service.Sentence}");
             return new(serves, reason, status.ClusterId is "" ? null : status.ClusterId);
         }
@@ -96,7 +97,7 @@ internal sealed class StackMembers : IDisposable
     /// </summary>
     public async Task<NodeState> ReadNodeAsync(StackService service, CancellationToken cancellationToken) =>
         await ReadStatusAsync(service.Node, cancellationToken) is { } status
-            ? new((bool)status["ready"]!, IsLeading(status), (string?)status["reason"] ?? "it is not ready")
+            ? new(status.Ready, status.IsLeading, status.Reason)
             : new(!isOwn && service.Task.Runs ? true : null, IsLeader: false, Failure!);
 
     /// <summary>
@@ -176,7 +177,7 @@ internal sealed class StackMembers : IDisposable
     }
 
     /// <summary>A node's status.json; null if it does not respond.</summary>
-    public async Task<JsonNode?> ReadStatusAsync(string node, CancellationToken cancellationToken)
+    public async Task<NodeReport?> ReadStatusAsync(string node, CancellationToken cancellationToken)
     {
         try
         {
@@ -185,9 +186,9 @@ internal sealed class StackMembers : IDisposable
                 (channel, options) => channel.Node.MemberStatusAsync(new MemberStatusRequest { Name = node }, options),
                 cancellationToken);
             Failure = null;
-            return JsonNode.Parse(response.Json);
+            return NodeReport.Parse(response.Json);
         }
-        catch (CommandFailure failure)
+        catch (Exception failure) when (failure is CommandFailure or JsonException)
         {
             Failure = failure.Message;
             return null;
@@ -199,29 +200,26 @@ internal sealed class StackMembers : IDisposable
     public async Task<IReadOnlyList<string>> FindCopiesAsync(
         IReadOnlyList<string> nodes, TimeSpan waited, CancellationToken cancellationToken)
     {
-        var statuses = new Dictionary<string, JsonNode?>(StringComparer.Ordinal);
+        var statuses = new Dictionary<string, NodeReport?>(StringComparer.Ordinal);
         foreach (var node in nodes.Union(services.Where(it => it is { Role: NodeNames.Acceptor, Task.Runs: true }).Select(it => it.Node)))
         {
             statuses[node] = await ReadStatusAsync(node, cancellationToken);
         }
 
-        var trimmedTo = statuses.Values.Max(status => (long?)status?["acceptor"]?["trimmedTo"]);
+        var trimmedTo = statuses.Values.Max(status => status?.Acceptor?.TrimmedTo);
         return
         [
-            .. nodes.Where(node => trimmedTo is not null && statuses[node] is { } status && (bool)status["ready"]!
-                && status["learner"] is { } learner
-                && new StoreCopy((long)learner["snapshotSlot"]!, (long)learner["appliedTo"]!).Covers(trimmedTo.Value, waited)),
+            .. nodes.Where(node => trimmedTo is not null && statuses[node] is { Ready: true, Learner: { } learner }
+                && new StoreCopy(learner.SnapshotSlot, learner.AppliedTo).Covers(trimmedTo.Value, waited)),
         ];
     }
 
     public void Dispose() => connection?.Dispose();
 
-    private static bool IsLeading(JsonNode status) => (string?)status["proposer"]?["state"] == "Leading";
-
     private async Task<bool> HasTransferredAsync(string leader, CancellationToken cancellationToken)
     {
         var clock = Stopwatch.StartNew();
-        while (await ReadStatusAsync(leader, cancellationToken) is { } status && IsLeading(status))
+        while (await ReadStatusAsync(leader, cancellationToken) is { IsLeading: true })
         {
             if (clock.Elapsed > TransferAttemptTimeout)
             {

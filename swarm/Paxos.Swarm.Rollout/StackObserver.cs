@@ -46,7 +46,7 @@ internal sealed class StackObserver(CommandContext context, DockerCli docker, Pa
         foreach (var client in observed.Services.Where(it => it.Roles.Contains(NodeNames.Client) && it.Task.Runs
             && it.Tls is TlsStage.Moving or TlsStage.Optional && cluster.Spec.Tls.Clients == ClientTls.Required))
         {
-            if ((int?)(await members.ReadStatusAsync(client.Node, cancellationToken))?["tls"]?["plainConnections"]?["client"] is { } count)
+            if ((await members.ReadStatusAsync(client.Node, cancellationToken))?.Tls?.PlainConnections["client"] is { } count)
             {
                 plain[client.Node] = count;
             }

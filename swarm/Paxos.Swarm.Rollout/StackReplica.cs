@@ -1,4 +1,4 @@
-using System.Text.Json.Nodes;
+using Paxos.Api.Status;
 using Paxos.Cli.Failures;
 using Paxos.Operator.Api.Nodes;
 using Paxos.Swarm.Rollout.Docker;
@@ -13,19 +13,19 @@ internal static class StackReplica
         services.Any(service => service.Variables.Contains(NodeStart.SourceVariable));
 
     /// <summary>Returns <c>replica</c> from a client node's status; null if the cluster has none, or no node responds.</summary>
-    public static async Task<JsonNode?> ReadAsync(
+    public static async Task<ReplicaStatus?> ReadAsync(
         StackMembers members, IReadOnlyList<StackService> services, CancellationToken cancellationToken)
     {
         if (await members.ReadIncompleteReplicaAsync(cancellationToken) is { } incomplete)
         {
-            return ReplicaDescription.ToJson(incomplete);
+            return ReplicaDescription.ToStatus(incomplete);
         }
 
         foreach (var client in services.Where(service => service.Task.Runs && service.Roles.Contains(NodeNames.Client)))
         {
-            if (await members.ReadStatusAsync(client.Node, cancellationToken) is { } status && (bool)status["ready"]!)
+            if (await members.ReadStatusAsync(client.Node, cancellationToken) is { Ready: true } status)
             {
-                return status["replica"]?.DeepClone();
+                return status.Replica;
             }
         }
 
@@ -38,8 +38,8 @@ internal static class StackReplica
         StackMembers members, IReadOnlyList<StackService> services, CancellationToken cancellationToken)
     {
         var replica = await ReadAsync(members, services, cancellationToken);
-        var isReadOnly = (bool?)replica?["readOnly"] == true;
-        return isReadOnly || NodeReplica.IsPrimary((string?)replica?["state"]) || !NamesSource(services)
+        var isReadOnly = replica?.ReadOnly == true;
+        return isReadOnly || NodeReplica.IsPrimary(replica?.State) || !NamesSource(services)
             ? isReadOnly
             : throw CommandFailure.Unreachable(members.Failure ?? "No client node reports yet whether the cluster is a replica.");
     }

@@ -1,6 +1,7 @@
 using System.Diagnostics;
 using System.Globalization;
 using System.Text.Json.Nodes;
+using Paxos.Api.Status;
 using Paxos.Cli.Commands;
 using Paxos.Cli.Failures;
 using Paxos.Cli.Output;
@@ -77,7 +78,7 @@ internal sealed class StackStatus(CommandContext context, DockerCli docker, stri
                 ("nodes", new JsonArray([.. rows.Select(ToJson)])),
                 ("service", ServiceHealthOutput.ToJson(members.Service)),
                 ("tls", tls),
-                ("replica", replica)),
+                ("replica", replica?.ToJson())),
             output =>
             {
                 Table.Write(output, Titles, rows.Select(Row));
@@ -110,7 +111,7 @@ internal sealed class StackStatus(CommandContext context, DockerCli docker, stri
     }
 
     // A replica that waits lists no members, but says why it waits.
-    private async Task<JsonNode?> ReadReplicaAsync(
+    private async Task<ReplicaStatus?> ReadReplicaAsync(
         IReadOnlyList<StackService> services, SwarmHosts hosts, bool hasMembers, CancellationToken cancellationToken)
     {
         try

@@ -1,6 +1,7 @@
 using System.Diagnostics;
 using Google.Protobuf;
 using Grpc.Core;
+using Paxos.Api.Status;
 using Paxos.Node.Protos.Etcd;
 using Paxos.Node.Tests.Cli;
 using Paxos.Node.Tests.ClientApi.Etcd;
@@ -79,7 +80,7 @@ public sealed class WriteVerdictTests(BrowserFixture browser, ITestOutputHelper 
         var report = NodeReport.Parse(await GetAsync(cluster["proposer1"], "/status.json"));
         var pods = SimulatedClusters.Changeable();
         (pods.ServiceState, pods.Sentence) = (report.Service!.State, report.Service.Sentence);
-        pods.Alarms.AddRange(report.Alarms!);
+        pods.Alarms.AddRange(report.Alarms);
         var ready = pods.Status().Conditions.Single(condition => condition.Type == "Ready");
         return $"Ready={ready.Status} {ready.Reason}: {ready.Message}";
     }

@@ -7,8 +7,6 @@ namespace Paxos.Cli.Output;
 /// <summary>Prints whether the cluster is available, using the description that the node provides.</summary>
 internal static class ServiceHealthOutput
 {
-    public const string DoesNotServe = "DoesNotServe";
-
     /// <summary>Awaits a call to a client node.</summary>
     /// <exception cref="CommandFailure">No node responds, or the request was rejected.</exception>
     public static async Task<TResponse> AwaitResponseAsync<TResponse>(Task<TResponse> call)

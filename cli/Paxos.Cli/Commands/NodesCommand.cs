@@ -1,6 +1,7 @@
 using System.CommandLine;
 using System.Globalization;
 using System.Text.Json.Nodes;
+using Paxos.Api.Status;
 using Paxos.Cli.Connections;
 using Paxos.Cli.Failures;
 using Paxos.Cli.Output;
@@ -32,7 +33,7 @@ internal static class NodesCommand
 
             var response = await ServiceHealthOutput.AwaitResponseAsync(ReadAsync(context, cancellationToken));
             Print(response, context.Printer);
-            if (response.Service?.State == ServiceHealthOutput.DoesNotServe)
+            if (response.Service?.State == ServiceStatus.DoesNotServe)
             {
                 throw CommandFailure.Rejected("The cluster does not serve.");
             }

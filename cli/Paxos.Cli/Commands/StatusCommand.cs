@@ -1,6 +1,7 @@
 using System.CommandLine;
 using System.Globalization;
 using System.Text.Json.Nodes;
+using Paxos.Api.Status;
 using Paxos.Cli.Connections;
 using Paxos.Cli.Failures;
 using Paxos.Cli.Output;
@@ -33,7 +34,7 @@ internal static class StatusCommand
             });
 
             // Reason says why this node cannot serve requests; it is empty if it can. Service is the health of the whole cluster.
-            if (status.Reason.Length > 0 || status.Service?.State == ServiceHealthOutput.DoesNotServe)
+            if (status.Reason.Length > 0 || status.Service?.State == ServiceStatus.DoesNotServe)
             {
                 throw CommandFailure.Rejected($"{status.Name} does not serve.");
             }

@@ -1,3 +1,4 @@
+using Paxos.Api.Status;
 using Paxos.Operator.Api;
 using Paxos.Operator.Api.Resource;
 using Paxos.Operator.Planning.Actions;
@@ -29,7 +30,7 @@ internal static class CertificateHealth
         }
 
         var end = workloads.SelectMany(workload => workload.Desired.Select(workload.Current)).Min(pair => pair!.Facts.Validity.NotAfter);
-        var plaintextCount = view.Observed.Reports.Sum(report => report.Tls?.PlainConnections.Client ?? 0);
+        var plaintextCount = view.Observed.Reports.Sum(report => report.Tls?.PlainConnections["client"] ?? 0);
         var validText = $"All certificates are valid. The earliest expires at {CertificateTimes.Format(end)}.";
         return view.TlsStage != TlsStage.Enabled || view.TlsNodes().Any(node => PodTls.StageOf(node.Pod) != TlsStage.Enabled)
             ? new(IsValid: true, Reasons.TlsMoving, $"TLS: moving. Nodes still accept plaintext from each other. {validText}")
@@ -93,7 +94,7 @@ internal static class CertificateHealth
         return lagging is null ? null : Renewing(
             $"{lagging.Identity.Name} has not loaded its new certificates yet, which takes up to two minutes.");
 
-        bool Trusts(NodeReport.PairReport? pair, string key) =>
+        bool Trusts(CertificateStatus? pair, string key) =>
             view.Observed.Secrets.Trusted(key).Select(one => one.Fingerprint).ToHashSet().SetEquals(pair?.Trusted ?? []);
     }
 

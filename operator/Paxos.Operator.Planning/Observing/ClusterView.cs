@@ -223,7 +223,7 @@ public sealed class ClusterView
 
     // Includes terminating pods, which still lead during their preStop delay.
     private NodeView? FindLeader() =>
-        NodeReport.FindLeader(OfRole(NodeNames.Proposer).Where(node => node.Pod is not null).Select(node => node.Report)) is { } leader
+        NodeReports.FindLeader(OfRole(NodeNames.Proposer).Where(node => node.Pod is not null).Select(node => node.Report)) is { } leader
             ? Nodes.First(node => node.Identity.Name == leader.Name)
             : null;
 }

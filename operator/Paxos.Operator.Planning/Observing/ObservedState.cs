@@ -1,5 +1,6 @@
 using k8s;
 using k8s.Models;
+using Paxos.Api.Status;
 using Paxos.Operator.Api;
 using Paxos.Operator.Api.Nodes;
 using Paxos.Operator.Api.Resource;
@@ -61,7 +62,7 @@ public sealed record ObservedState
 
     /// <summary>Whether quotas need reconciling: the spec lists some, or the store still has some from an earlier spec.</summary>
     public bool HasQuotasToKeep(PaxosCluster cluster) =>
-        cluster.Spec.Quotas.Count > 0 || Reports.Any(report => report.Learner?.Quotas?.Managed > 0);
+        cluster.Spec.Quotas.Count > 0 || Reports.Any(report => report.Learner?.Quotas.Managed > 0);
 
     /// <summary>Returns the status of a node; null if it does not respond.</summary>
     public NodeReport? ReportOf(string node) => Reports.FirstOrDefault(report => report.Name == node);

@@ -1,3 +1,4 @@
+using Paxos.Api.Status;
 using Paxos.Operator.Api.Nodes;
 using Paxos.Operator.Api.Resource;
 
@@ -12,7 +13,7 @@ namespace Paxos.Operator.Planning.Observing;
 /// Whether users and quotas must not be changed. That includes a new cluster before its first report, because a store with data of its own
 /// never becomes a replica.
 /// </param>
-public sealed record ReplicaView(NodeReport.ReplicaReport? Report, bool MayBeReadOnly)
+public sealed record ReplicaView(ReplicaStatus? Report, bool MayBeReadOnly)
 {
     internal static ReplicaView Of(PaxosCluster cluster, IEnumerable<NodeView> clients)
     {

@@ -7,7 +7,7 @@ namespace Paxos.Operator.Planning.Observing;
 internal static class SilentNodes
 {
     public static bool IsDeadForPeers(this ClusterView view, NodeView node) => node is { IsPodReady: true, IsResponding: false }
-        && view.Leader?.Report?.Members?.Contains(new(node.Identity.Name, "Dead")) == true
+        && view.Leader?.Report?.Members.Any(member => member.Name == node.Identity.Name && member.State == "Dead") == true
         && !view.Observed.Reports.Any(report => report.Hears(node.Identity.Name));
 
     public static bool CountsAsReady(this ClusterView view, NodeView node) => node.IsReady && !view.IsDeadForPeers(node);

@@ -45,7 +45,7 @@ public static class TlsMove
             return $"{readyCount} of {nodeCount} nodes are ready with certificates";
         }
 
-        if (observed.Reports.FirstOrDefault(report => report.Tls?.PlainConnections.Peer > 0) is { } plaintextNode)
+        if (observed.Reports.FirstOrDefault(report => report.Tls?.PlainConnections["peer"] > 0) is { } plaintextNode)
         {
             return $"{plaintextNode.Name} has a plaintext connection to another node";
         }

@@ -1,3 +1,4 @@
+using Paxos.Api.Status;
 using Paxos.Operator.Api.Nodes;
 using Paxos.Operator.Api.Resource;
 using Paxos.Operator.Planning.Actions;
@@ -107,7 +108,7 @@ public static class ArchiveConditions
         {
             conditions.Add(Healthy, "Unknown", "ReplicaCopying", preferred.Sentence);
         }
-        else if (preferred is { Healthy: false, Verdict: not (null or "" or "Restorable" or "NoBackup" or "Gap" or "Damaged") })
+        else if (preferred is { Healthy: false, Verdict: not ("" or "Restorable" or "NoBackup" or "Gap" or "Damaged") })
         {
             conditions.Add(Healthy, false, "ArchiveNotRestorable", preferred.Sentence);
         }
@@ -126,7 +127,7 @@ public static class ArchiveConditions
             conditions.Add(Healthy, true, "ArchiveCurrent", $"The learners archive every {spec.IntervalSeconds} s. {warnings}".TrimEnd());
         }
 
-        AddVerified(conditions, preferred?.Verification is null ? reports.MaxBy(report => report.VerifiedAt) : preferred, spec, view);
+        AddVerified(conditions, preferred, spec, view);
         if (preferred?.OtherClusters is { Length: > 0 } others)
         {
             conditions.Add(NotRestored, true, "ArchiveHasOtherClusters",
@@ -158,13 +159,13 @@ public static class ArchiveConditions
     }
 
     // Prefer the elected uploader's report.
-    private static List<NodeReport.ArchiveReport> ReportsOf(ClusterView view) =>
+    private static List<ArchiveStatus> ReportsOf(ClusterView view) =>
     [
-        .. view.Nodes.Select(node => node.Report?.Archive).OfType<NodeReport.ArchiveReport>()
+        .. view.Nodes.Select(node => node.Report?.Archive).OfType<ArchiveStatus>()
             .OrderByDescending(report => (report.Uploads, report.Healthy)),
     ];
 
-    private static void AddVerified(ConditionList conditions, NodeReport.ArchiveReport? report, BackupSpec spec, ClusterView view)
+    private static void AddVerified(ConditionList conditions, ArchiveStatus? report, BackupSpec spec, ClusterView view)
     {
         // ArchiveDrill is the CronJob that verifies the archive.
         var job = ArchiveDrill.NameOf(view.Cluster);
@@ -174,17 +175,13 @@ public static class ArchiveConditions
             { Verification: "Damaged" } => ("False", "ArchiveDamaged", detail),
             { Verification: "Failed" } => ("False", "VerificationFailed", detail),
             { Verification: "Overdue" } => ("False", "VerificationOverdue", detail),
-            { Verification: null, VerifiedAt: { } at, Damaged: true } => ("False", "ArchiveDamaged", $"The verification at {at:u} found "
-                + $"damage in the archive. See the log of the last Job of {job}. Create a PaxosBackup to get a backup that does not depend "
-                + "on the damaged data."),
 
             // Only the operator knows the schedule.
-            { Verification: null or "Good", VerifiedAt: { } at }
+            { Verification: "Good", VerifiedAt: { } at }
                 when spec.VerifySchedule == "@weekly" && view.Now - at > WeeklyOverdueAge =>
                 ("False", "VerificationOverdue", $"The weekly verification of the backup archive is overdue: the last was at {at:u}. "
                     + $"Look at the Jobs of the CronJob {job}."),
-            { Verification: null or "Good", VerifiedAt: { } at } =>
-                ("True", "ArchiveGood", report.VerificationSentence ?? $"The archive was verified at {at:u}."),
+            { Verification: "Good" } => ("True", "ArchiveGood", report.VerificationSentence),
             _ when spec.VerifySchedule == BackupSpec.Never =>
                 ("Unknown", "NotVerifiedYet", "To have the archive verified, set spec.backup.verifySchedule."),
             _ => ("Unknown", "NotVerifiedYet", $"To verify the archive now: kubectl create job verify-now --from=cronjob/{job}"),

@@ -1,3 +1,4 @@
+using Paxos.Api.Status;
 using Paxos.Operator.Planning.Observing;
 using Paxos.Operator.Planning.Rules;
 
@@ -17,7 +18,7 @@ internal static class ServiceSummary
         // A partitioned node reports a wrong summary. Prefer a report of rejected writes, then the leader's, then the most frequent.
         var reported = (ServiceRule.FindRefusal(view) ?? view.Leader?.Report)?.Service ?? view.Nodes
             .Select(node => node.Report?.Service)
-            .OfType<NodeReport.ServiceReport>()
+            .OfType<ServiceStatus>()
             .GroupBy(service => service)
             .MaxBy(identical => identical.Count())?.Key;
         if (reported is not { State: "Serves" or "ServesWithoutSpare" })

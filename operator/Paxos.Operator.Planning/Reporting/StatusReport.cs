@@ -1,4 +1,5 @@
 using k8s.Models;
+using Paxos.Api.Status;
 using Paxos.Operator.Api;
 using Paxos.Operator.Api.Nodes;
 using Paxos.Operator.Api.Resource;

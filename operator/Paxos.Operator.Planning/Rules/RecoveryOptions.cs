@@ -1,3 +1,4 @@
+using Paxos.Api.Status;
 using Paxos.Operator.Api.Nodes;
 using Paxos.Operator.Api.Resource;
 using Paxos.Operator.Planning.Observing;
@@ -52,7 +53,7 @@ internal sealed class RecoveryOptions
     public bool IsWatchingArchive => End?.Motion == "Watched" && Request?.Source != RecoverySourceStatus.Primary;
 
     /// <summary>The survivor's report on saving its state for the request; null before it has begun.</summary>
-    public NodeReport.RescueReport? Saved => Survivor?.Report!.Rescue is { } rescue && rescue.Request == $"{Request}" ? rescue : null;
+    public RescueStatus? Saved => Survivor?.Report!.Rescue is { } rescue && rescue.Request == $"{Request}" ? rescue : null;
 
     /// <summary>Why the request cannot be carried out; null if it can, or there is none.</summary>
     public string? Failure => Request?.Source switch
@@ -64,7 +65,7 @@ internal sealed class RecoveryOptions
     };
 
     // A survivor that was cut off before the others were lost has not heard of the last uploads, so only a reading counts.
-    private NodeReport.ArchiveEndReport? End => Survivor?.Report!.Archive?.End;
+    private ArchiveEndStatus? End => Survivor?.Report!.Archive?.End;
 
     // The log entries that the archive has beyond the survivor's; null if that is unknown. It may have grown since it was last read.
     private long? ArchiveLead => End?.Motion == "Unknown" ? null : End?.Slot - Survivor?.Report!.Learner!.AppliedTo;
@@ -81,7 +82,7 @@ internal sealed class RecoveryOptions
     /// there a second recovery before the first has its data.
     /// </summary>
     public static RecoveryOptions? Find(ClusterView view) => IsMajorityLost(view)
-        && !view.Observed.Reports.Any(report => report.Service is { State: not "DoesNotServe" })
+        && !view.Observed.Reports.Any(report => report.Service is { State: not ServiceStatus.DoesNotServe })
         && view.Recovery is not { IsRestored: false }
             ? new(view)
             : null;

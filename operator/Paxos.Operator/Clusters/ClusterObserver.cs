@@ -125,7 +125,7 @@ internal sealed class ClusterObserver(
     private async Task<ObservedState> QueryNodesAsync(ObservedState observed, CancellationToken cancellationToken)
     {
         var reports = await probe.ReadStatusAsync([.. observed.ActivePods], observed.Secrets, cancellationToken);
-        var leader = NodeReport.FindLeader(reports) is { } leading
+        var leader = NodeReports.FindLeader(reports) is { } leading
             ? observed.Pods.FirstOrDefault(pod => !string.IsNullOrEmpty(pod.Status?.PodIP) && NodeConnection.NodeOf(pod) == leading.Name)
             : null;
         return observed with

@@ -3,6 +3,7 @@ using System.Text;
 using System.Text.Json;
 using Grpc.Core;
 using k8s.Models;
+using Paxos.Api.Status;
 using Paxos.Node.Protos;
 using Paxos.Operator.Api;
 using Paxos.Operator.Api.Nodes;

@@ -1,6 +1,7 @@
 using System.Collections.Concurrent;
 using k8s.Models;
 using Microsoft.Extensions.Hosting;
+using Paxos.Api.Status;
 using Paxos.Operator.Planning.Observing;
 using Paxos.Operator.Runtime;
 
@@ -21,7 +22,7 @@ internal sealed class SummaryPoller(INodeProbe probe, Action<ObjectKey> reconcil
     /// <summary>Starts polling a cluster, and records its current health summary for comparison.</summary>
     public void Follow(ObjectKey cluster, ObservedState observed)
     {
-        if (NodeReport.FindLeader(observed.Reports) is { Service: { } summary } leader
+        if (NodeReports.FindLeader(observed.Reports) is { Service: { } summary } leader
             && observed.ActivePods.FirstOrDefault(pod => NodeConnection.NodeOf(pod) == leader.Name) is { } leaderPod)
         {
             clusters[cluster] = new(leaderPod, observed.Secrets, summary);
@@ -58,5 +59,5 @@ internal sealed class SummaryPoller(INodeProbe probe, Action<ObjectKey> reconcil
         }
     }
 
-    private sealed record PolledCluster(V1Pod Leader, ObservedSecrets Secrets, NodeReport.ServiceReport Summary);
+    private sealed record PolledCluster(V1Pod Leader, ObservedSecrets Secrets, ServiceStatus Summary);
 }

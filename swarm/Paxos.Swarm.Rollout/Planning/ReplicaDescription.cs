@@ -1,4 +1,4 @@
-using System.Text.Json.Nodes;
+using Paxos.Api.Status;
 using Paxos.Cli.Output;
 using Paxos.Node.Protos;
 using Paxos.Operator.Api.Nodes;
@@ -8,30 +8,30 @@ namespace Paxos.Swarm.Rollout.Planning;
 /// <summary>Describes a stack that replicates another cluster.</summary>
 internal static class ReplicaDescription
 {
-    public static string Describe(ReplicaInfo incomplete) => Describe(ToJson(incomplete));
+    public static string Describe(ReplicaInfo incomplete) => Describe(ToStatus(incomplete));
 
-    public static string Describe(JsonNode replica)
+    public static string Describe(ReplicaStatus replica)
     {
-        var sentence = NodeReplica.ToSentence(SettingFields.Translate((string?)replica["sentence"] ?? "", new()));
-        var state = PrintableText.FromText($"Replica: {replica["state"]}. {sentence}");
-        var compared = (DateTimeOffset?)replica["comparedAt"] is { } time ? $"{time:u}" : "never";
-        return (bool?)replica["readOnly"] != true ? state : $"{state}\nLag: {(long?)replica["lagMilliseconds"]} ms, at revision "
-            + $"{(long?)replica["revision"]} of {(long?)replica["sourceRevision"]}. Last compared: {compared}.";
+        var sentence = NodeReplica.ToSentence(SettingFields.Translate(replica.Sentence, new()));
+        var state = PrintableText.FromText($"Replica: {replica.State}. {sentence}");
+        var compared = replica.ComparedAt is { } time ? $"{time:u}" : "never";
+        return !replica.ReadOnly ? state : $"{state}\nLag: {replica.LagMilliseconds} ms, at revision "
+            + $"{replica.Revision} of {replica.SourceRevision}. Last compared: {compared}.";
     }
 
-    /// <summary>The same fields as in a node's status.</summary>
-    public static JsonObject ToJson(ReplicaInfo incomplete) => new()
+    /// <summary>What a node's status would say, if the replica gave one yet.</summary>
+    public static ReplicaStatus ToStatus(ReplicaInfo incomplete) => new()
     {
-        ["readOnly"] = true,
-        ["state"] = incomplete.State,
-        ["healthy"] = incomplete.Healthy,
-        ["sentence"] = incomplete.Sentence,
-        ["source"] = incomplete.Source,
-        ["revision"] = incomplete.Revision,
-        ["sourceRevision"] = incomplete.SourceRevision,
-        ["lagMilliseconds"] = incomplete.LagMilliseconds,
-        ["comparedAt"] = null,
-        ["comparedRevision"] = incomplete.ComparedRevision,
-        ["feeder"] = incomplete.Feeder,
+        ReadOnly = true,
+        State = incomplete.State,
+        Healthy = incomplete.Healthy,
+        Sentence = incomplete.Sentence,
+        Source = incomplete.Source,
+        Revision = incomplete.Revision,
+        SourceRevision = incomplete.SourceRevision,
+        LagMilliseconds = incomplete.LagMilliseconds,
+        ComparedAt = null,
+        ComparedRevision = incomplete.ComparedRevision,
+        Feeder = incomplete.Feeder,
     };
 }

@@ -107,8 +107,6 @@ public sealed class NodeProbeTests : IAsyncLifetime
         context.Response.AppendTrailer("grpc-status", "0");
     }
 
-    private const string Status = """
-        {"name": "proposer1", "version": "0.8.0", "clusterId": "00c0ffee00c0ffee", "epoch": 0, "leader": "proposer1", "chosenSlot": 7,
-         "condition": "Ready", "reason": "", "ready": true, "proposer": {"state": "Leading", "ballot": "0.1.5"}}
-        """;
+    private static string Status =>
+        (SampleReports.Node("proposer1") with { Proposer = SampleReports.Proposer(leads: true, "0.1.5") }).ToJson();
 }

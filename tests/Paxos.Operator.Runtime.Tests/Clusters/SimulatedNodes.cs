@@ -1,5 +1,6 @@
 using System.Text.Json.Nodes;
 using k8s.Models;
+using Paxos.Api.Status;
 using Paxos.ControlPlane.Hosts;
 using Paxos.Operator.Api;
 using Paxos.Operator.Api.Nodes;
@@ -33,8 +34,8 @@ internal sealed class SimulatedNodes(int acceptors) : IPodRunner, INodeProbe
     /// <summary>Images that do not start.</summary>
     public HashSet<string> BadVersions { get; } = [];
 
-    /// <summary>The health summary; null as in nodes that have none.</summary>
-    public NodeReport.ServiceReport? Summary { get; set; }
+    /// <summary>The health summary; null to leave that out.</summary>
+    public ServiceStatus? Summary { get; set; }
 
     /// <summary>How often one node alone was queried.</summary>
     public int LoneProbes { get; private set; }
@@ -177,10 +178,8 @@ internal sealed class SimulatedNodes(int acceptors) : IPodRunner, INodeProbe
     private NodeReport Report(string name)
     {
         var isLeader = name == leader && isFormed;
-        return new NodeReport
+        return SampleReports.Node(name) with
         {
-            Name = name,
-            Version = "0.8.0",
             ClusterId = isFormed ? ClusterId : "0000000000000000",
             Leader = isFormed ? leader : null,
             ChosenSlot = 7,
@@ -188,12 +187,12 @@ internal sealed class SimulatedNodes(int acceptors) : IPodRunner, INodeProbe
             Condition = isFormed ? "Ready" : "Forming",
             Ready = isFormed,
             Proposer = name.StartsWith(NodeNames.Proposer, StringComparison.Ordinal)
-                ? new NodeReport.ProposerReport(isLeader ? "Leading" : "Standby", "0.1.5")
+                ? SampleReports.Proposer(isLeader, "0.1.5")
                 : null,
             Acceptor = name.StartsWith(NodeNames.Acceptor, StringComparison.Ordinal)
-                ? new NodeReport.AcceptorReport("d" + name, isFormed ? "Active" : "Blank", 0)
+                ? SampleReports.Acceptor("d" + name, isFormed ? "Active" : "Blank", 0)
                 : null,
-            Learner = name.StartsWith(NodeNames.Learner, StringComparison.Ordinal) ? new NodeReport.LearnerReport("d" + name, 7, 0) : null,
+            Learner = name.StartsWith(NodeNames.Learner, StringComparison.Ordinal) ? SampleReports.Learner("d" + name, 7, 0) : null,
         };
     }
 }

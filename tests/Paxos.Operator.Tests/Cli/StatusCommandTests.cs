@@ -280,7 +280,7 @@ public sealed class StatusCommandTests
         var bucket = new DestinationSpec { S3 = new() { Bucket = "backups" } };
         var world = SimulatedClusters.Settled(NodeLayout.Combined, spec => spec with { Backup = new() { Destination = bucket } });
         world.Revision = 5;
-        world.Archives["acceptor1"] = new(Uploads: true, Healthy: false, "There is no such bucket.", VerifiedAt: null, Damaged: false);
+        world.Archives["acceptor1"] = SampleReports.Archive(uploads: true, healthy: false, "There is no such bucket.");
         world.Edit(spec => spec with { Bootstrap = new() { FromBackup = new() { Destination = bucket } } });
         world.Run();
         world.Now += TimeSpan.FromMinutes(5);

@@ -1,4 +1,5 @@
 using k8s.Models;
+using Paxos.Api.Status;
 using Paxos.Operator.Api.Reading;
 using Paxos.Operator.Api.Resource;
 using Paxos.Operator.Planning.Objects;
@@ -11,13 +12,18 @@ namespace Paxos.Operator.Tests.Planning;
 public sealed class ArchiveTests
 {
     private readonly SimulatedCluster simulation = SimulatedClusters.Changeable();
-    private readonly NodeReport.ArchiveReport good;
+    private readonly ArchiveStatus good;
 
     public ArchiveTests()
     {
         var s3 = new S3Spec { Bucket = "backups", CaSecret = "s3-ca" };
         simulation.Edit(spec => spec with { Version = "0.8.0", Backup = new() { Destination = new() { S3 = s3 } } });
-        good = new(Uploads: false, Healthy: true, "", simulation.Now, Damaged: false) { Verification = "Good", Timeline = "00000000" };
+        good = SampleReports.Archive(uploads: false, healthy: true, "") with
+        {
+            VerifiedAt = simulation.Now,
+            Verification = "Good",
+            Timeline = "00000000",
+        };
         simulation.Archives["learner1"] = good;
     }
 

@@ -153,10 +153,6 @@ public sealed class ClusterVersionTests
         Assert.True(world.Plan().IsSettled);
     }
 
-    [Fact]
-    public void A_nodes_document_has_the_cluster_version() =>
-        Assert.Equal("0.8", NodeReport.Parse("""{"name": "learner1", "clusterVersion": "0.8"}""").ClusterVersion);
-
     private static SimulatedCluster Running(string version, string? clusterVersion)
     {
         var world = SimulatedClusters.Settled(NodeLayout.Combined, spec => spec with { Version = version });

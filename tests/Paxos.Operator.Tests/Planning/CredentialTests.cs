@@ -1,4 +1,5 @@
 using k8s.Models;
+using Paxos.Api.Status;
 using Paxos.Operator.Api.Nodes;
 using Paxos.Operator.Api.Resource;
 using Paxos.Operator.Planning.Actions;
@@ -143,7 +144,7 @@ public sealed class CredentialTests
     {
         var simulation = Found(NodeLayout.Combined, "key");
         const string Sentence = "The log is archived up to 2026-01-02T03:04:05Z; the newest backup is 1. The source names another state.";
-        simulation.Archives["acceptor1"] = new NodeReport.ArchiveReport(Uploads: true, Healthy: true, Sentence, null, Damaged: false);
+        simulation.Archives["acceptor1"] = SampleReports.Archive(uploads: true, healthy: true, Sentence);
         simulation.Expect(ArchiveConditions.Healthy, "True", "every 10 s. The source names another state.");
 
         simulation.Bucket.Failure = "Access is denied.";

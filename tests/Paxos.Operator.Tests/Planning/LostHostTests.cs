@@ -88,7 +88,8 @@ public sealed class LostHostTests
         var simulation = SimulatedClusters.Changeable();
         simulation.Set("client1", PodState.HostLost);
         var observed = simulation.Observe();
-        observed = observed with { Reports = [.. observed.Reports.Select(report => report with { Members = [new("client1", "Alive")] })] };
+        var alive = SampleReports.Member("client1", "Alive");
+        observed = observed with { Reports = [.. observed.Reports.Select(report => report with { Members = [alive] })] };
 
         Assert.Empty(Operator.Planning.Planner.Plan(simulation.Cluster, observed, simulation.Now + TimeSpan.FromHours(1)).Actions);
     }

@@ -1,4 +1,5 @@
 using k8s.Models;
+using Paxos.Api.Status;
 using Paxos.Operator.Api;
 using Paxos.Operator.Api.Resource;
 using Paxos.Operator.Planning.Observing;
@@ -8,7 +9,7 @@ namespace Paxos.Operator.Tests.Planning;
 /// <summary>The Service and the Secrets of the cluster old, while it and its heir change their roles and are created again.</summary>
 public sealed class PrimaryAddressTests
 {
-    private static readonly NodeReport.ReplicaReport Primary = ReplicaTests.Streaming with { ReadOnly = false, State = "Primary" };
+    private static readonly ReplicaStatus Primary = ReplicaTests.Streaming with { ReadOnly = false, State = "Primary" };
 
     private readonly SimulatedCluster heir = Create("paxos", source: "old");
     private SimulatedCluster old = Create("old", source: "paxos");
@@ -26,7 +27,7 @@ public sealed class PrimaryAddressTests
     public void In_any_order_of_roles_the_Service_is_at_the_only_primary_and_otherwise_stays()
     {
         var random = new Random(3);
-        NodeReport.ReplicaReport[] roles =
+        ReplicaStatus[] roles =
         [
             Primary, ReplicaTests.Streaming, Unhealthy("Detached") with { ReadOnly = false }, Unhealthy("AwaitingPartner"),
             Unhealthy("Superseded"), Unhealthy("SourceUnreachable"),
@@ -120,7 +121,7 @@ public sealed class PrimaryAddressTests
             name => Assert.Equal(isOwned, old.Secrets.All[name].Secret.Metadata.OwnerReferences is [_, ..]));
     }
 
-    private static NodeReport.ReplicaReport Unhealthy(string state) => ReplicaTests.Streaming with { State = state, Healthy = false };
+    private static ReplicaStatus Unhealthy(string state) => ReplicaTests.Streaming with { State = state, Healthy = false };
 
     private static SimulatedCluster Create(string name, string source)
     {
@@ -146,7 +147,7 @@ public sealed class PrimaryAddressTests
     }
 
     // Both report first, so that a change of both roles is one step.
-    private void Settle(NodeReport.ReplicaReport ofOld, NodeReport.ReplicaReport ofHeir)
+    private void Settle(ReplicaStatus ofOld, ReplicaStatus ofHeir)
     {
         old.Replicas["client1"] = ofOld;
         heir.Replicas["client1"] = ofHeir;

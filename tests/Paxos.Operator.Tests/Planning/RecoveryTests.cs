@@ -282,7 +282,7 @@ public sealed class RecoveryTests
         var appliedTo = world.Observe().Reports.Max(report => report.Learner?.AppliedTo);
         foreach (var learner in world.PodsWith("learner"))
         {
-            world.Archives[learner.Node] = new(true, true, "", null, false)
+            world.Archives[learner.Node] = SampleReports.Archive(uploads: true, healthy: true, "") with
             {
                 RestorableTo = world.Now,
                 End = new(motion, appliedTo + lead, lead is null ? null : world.Now),

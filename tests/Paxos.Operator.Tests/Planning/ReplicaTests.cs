@@ -1,3 +1,4 @@
+using Paxos.Api.Status;
 using Paxos.Operator.Api.Access;
 using Paxos.Operator.Api.Nodes;
 using Paxos.Operator.Api.Reading;
@@ -14,14 +15,9 @@ public sealed class ReplicaTests
     private const string Healthy = "ReplicaHealthy";
     private const string Url = "https://etcd1:2379";
 
-    internal static readonly NodeReport.ReplicaReport Streaming = new(true, "Streaming", Healthy: true, "It follows.", Url, "client1")
-    {
-        Revision = 90,
-        SourceRevision = 92,
-        LagMilliseconds = 15,
-    };
+    internal static readonly ReplicaStatus Streaming = SampleReports.Streaming(Url);
 
-    private static readonly NodeReport.ReplicaReport Promoted = Streaming with { ReadOnly = false, State = "Primary" };
+    private static readonly ReplicaStatus Promoted = Streaming with { ReadOnly = false, State = "Primary" };
     private static readonly ReplicaSpec Source = new() { Endpoints = [Url] };
 
     [Theory]

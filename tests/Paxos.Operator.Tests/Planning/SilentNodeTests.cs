@@ -15,7 +15,8 @@ public sealed class SilentNodeTests
         var simulation = SimulatedClusters.Settled(NodeLayout.Combined);
         var observed = simulation.Observe();
         var silent = observed.Reports.First(report => report.Name != simulation.Leader).Name;
-        var reports = observed.Reports.Where(report => report.Name != silent).Select(it => it with { Members = [new(silent, state)] });
+        var reports = observed.Reports.Where(report => report.Name != silent)
+            .Select(it => it with { Members = [SampleReports.Member(silent, state)] });
         var view = new ClusterView(simulation.Cluster, observed with { Reports = [.. reports] }, simulation.Now);
 
         var plan = Planner.Plan(view);

@@ -2,6 +2,7 @@ using System.Globalization;
 using System.Text.Json.Nodes;
 using k8s;
 using k8s.Models;
+using Paxos.Api.Status;
 using Paxos.Operator.Api.Access;
 using Paxos.Operator.Api.Nodes;
 using Paxos.Operator.Api.Resource;
@@ -74,7 +75,7 @@ internal sealed class SimulatedCluster
     /// <summary>Whether the acceptors have formed the cluster.</summary>
     public bool IsFormed { get; set; }
 
-    /// <summary>What the nodes say of the whole cluster; null for nodes of older versions.</summary>
+    /// <summary>What the nodes say of the whole cluster; null to leave that out of the messages.</summary>
     public string? Sentence { get; set; }
 
     public string ServiceState { get; set; } = "Serves";
@@ -88,9 +89,9 @@ internal sealed class SimulatedCluster
 
     public List<string[]> BrokenLinks { get; } = [];
 
-    public Dictionary<string, NodeReport.ArchiveReport> Archives { get; } = [];
+    public Dictionary<string, ArchiveStatus> Archives { get; } = [];
 
-    public Dictionary<string, NodeReport.ReplicaReport> Replicas { get; } = [];
+    public Dictionary<string, ReplicaStatus> Replicas { get; } = [];
 
     public IReadOnlyList<V1Service> PredecessorServices { get; set; } = [];
 
@@ -380,15 +381,14 @@ internal sealed class SimulatedCluster
 
     private string? RefusalOf(SimulatedPod pod) => pod.Has(NodeNames.Learner) ? Refusal(pod) : null;
 
-    private NodeReport Report(SimulatedPod pod) => new()
+    private NodeReport Report(SimulatedPod pod) => SampleReports.Node(pod.Node) with
     {
-        Name = pod.Node,
         Version = pod.Version,
         ClusterId = IsFormed ? ClusterId : "0000000000000000",
         ClusterVersion = ClusterVersion,
         Leader = Leader,
         ChosenSlot = 1_000,
-        Epoch = Acceptors.Changes.Count,
+        Epoch = (uint)Acceptors.Changes.Count,
         Condition = Acceptors.FaultOf(pod) ?? (pod.State == PodState.Ready ? "Ready" : "NoLeader"),
         Reason = Acceptors.FaultOf(pod) is not null ? "It does not vote."
             : pod.State == PodState.Ready ? "" : RefusalOf(pod) ?? "No leader is known.",
@@ -396,17 +396,20 @@ internal sealed class SimulatedCluster
         Ready = pod.State == PodState.Ready && Acceptors.FaultOf(pod) is null,
         Tls = Secrets.Report(pod),
         Service = Sentence is null ? null : new(ServiceState, BrokenLinks.Count > 0 ? 0 : 1, Sentence),
-        Health = new(BrokenLinks),
+        Health = new(ServesReads: true, ServesWrites: true, Mode, Problems: [], BrokenLinks),
         Alarms = Alarms,
         Mode = Mode,
         Archive = Archives.GetValueOrDefault(pod.Node),
         Replica = Replicas.GetValueOrDefault(pod.Node),
-        Proposer = pod.Has(NodeNames.Proposer) ? new(Leader == pod.Node ? "Leading" : "Standby", "0.7.1") : null,
+        Proposer = pod.Has(NodeNames.Proposer) ? SampleReports.Proposer(Leader == pod.Node, "0.7.1") : null,
         Acceptor = pod.Role == NodeNames.Acceptor
-            ? new(pod.Disk, Acceptors.FaultOf(pod) == "Blank" || !IsFormed ? "Blank" : "Active", TrimmedTo, pod.DiskFullInSeconds)
+            ? SampleReports.Acceptor(pod.Disk, Acceptors.FaultOf(pod) == "Blank" || !IsFormed ? "Blank" : "Active", TrimmedTo) with
+            {
+                DiskFullInSeconds = pod.DiskFullInSeconds,
+            }
             : null,
         Learner = pod.Has(NodeNames.Learner)
-            ? new($"disk-{pod.Node}", 1_000, Snapshots.GetValueOrDefault(pod.Node, 1_000)) { Revision = Revision }
+            ? SampleReports.Learner($"disk-{pod.Node}", 1_000, Snapshots.GetValueOrDefault(pod.Node, 1_000)) with { Revision = Revision }
             : null,
         Disk = pod.Usage,
         Rescue = pod.Rescue,

@@ -1,4 +1,5 @@
 using k8s.Models;
+using Paxos.Api.Status;
 using Paxos.Operator.Api;
 using Paxos.Operator.Api.Nodes;
 using Paxos.Operator.Planning.Observing;
@@ -69,9 +70,9 @@ internal sealed class SimulatedPod(string name, string uid, V1PodTemplateSpec te
     /// <summary>What the scheduler says while it is <see cref="PodState.Cordoned"/>.</summary>
     public string Drain { get; set; } = "were unschedulable";
 
-    public NodeReport.DiskReport? Usage { get; set; }
+    public DiskStatus? Usage { get; set; }
 
-    public NodeReport.RescueReport? Rescue { get; set; }
+    public RescueStatus? Rescue { get; set; }
 
     /// <summary>Whether a webhook has removed its annotations.</summary>
     public bool IsStripped { get; set; }

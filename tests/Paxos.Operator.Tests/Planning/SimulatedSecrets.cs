@@ -1,5 +1,6 @@
 using System.Text;
 using k8s.Models;
+using Paxos.Api.Status;
 using Paxos.Operator.Api;
 using Paxos.Operator.Api.Certificates;
 using Paxos.Operator.Planning.Observing;
@@ -68,15 +69,16 @@ internal sealed class SimulatedSecrets(SimulatedCluster simulation)
             && (trust.Bundle(ClusterSecrets.ServersKey).Has(shown)
                 || trust.Bundle(ClusterSecrets.ClientsTrustKey).Any(authority => authority.Subject == shown.Issuer)));
 
-    public NodeReport.TlsReport? Report(SimulatedPod pod)
+    public TlsStatus? Report(SimulatedPod pod)
     {
-        return HasTls(pod) ? new([Pair("server", ""), Pair("peer", "peer-")], new(0, PlainLinks)) : null;
+        return HasTls(pod) ? SampleReports.Tls([Pair("server", ""), Pair("peer", "peer-")], PlainLinks) : null;
 
-        NodeReport.PairReport Pair(string name, string prefix)
+        CertificateStatus Pair(string name, string prefix)
         {
             var own = Files(pod, $"{prefix}cert-file")[0];
             var trusted = Files(pod, $"{prefix}trusted-ca-file").Select(authority => authority.Fingerprint);
-            return new(name, own.Fingerprint, own.Validity.NotAfter, [.. trusted], Stuck.GetValueOrDefault(pod.Node));
+            var (notBefore, notAfter) = (own.Validity.NotBefore, own.Validity.NotAfter);
+            return new(name, own.Serial, notBefore, notAfter, own.Fingerprint, [.. trusted], Stuck.GetValueOrDefault(pod.Node));
         }
     }
 

@@ -136,7 +136,7 @@ public sealed class StartTests
         var backup = new BackupSpec { Destination = new() { Volume = new() { ClaimName = "backups" } } };
         var simulation = SimulatedClusters.Settled(NodeLayout.Separate, spec => spec with { Backup = backup });
 
-        simulation.Archives["learner1"] = new(Uploads: true, Healthy: false, "Do this.", null, Damaged: false) { Verdict = verdict };
+        simulation.Archives["learner1"] = SampleReports.Archive(uploads: true, healthy: false, "Do this.") with { Verdict = verdict };
 
         simulation.Expect("BackupHealthy", status, $"{reason}: Do this.");
     }

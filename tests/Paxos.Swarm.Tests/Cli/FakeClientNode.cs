@@ -8,6 +8,7 @@ using Microsoft.AspNetCore.Hosting.Server.Features;
 using Microsoft.AspNetCore.Server.Kestrel.Core;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;
+using Paxos.Api.Status;
 using Paxos.Node.Protos;
 using Paxos.Operator.Api.Nodes;
 
@@ -35,8 +36,8 @@ internal sealed class FakeClientNode : ClientNode.ClientNodeBase, IAsyncDisposab
     /// <summary>The number of responses about the members that are out of date.</summary>
     public int StaleResponses { get; set; }
 
-    /// <summary>The section <c>replica</c> of each status, as JSON.</summary>
-    public string Replica { get; set; } = "null";
+    /// <summary>The section <c>replica</c> of each status.</summary>
+    public ReplicaStatus? Replica { get; set; }
 
     /// <summary>Empty for a node that reports none.</summary>
     public string ClusterVersion { get; set; } = "";
@@ -86,15 +87,18 @@ internal sealed class FakeClientNode : ClientNode.ClientNodeBase, IAsyncDisposab
     public override Task<MemberStatusResponse> MemberStatus(MemberStatusRequest request, ServerCallContext context)
     {
         RefuseWhileWaiting();
-        var ready = Unready.ContainsKey(request.Name) ? "false" : "true";
-        var state = request.Name == leader ? "Leading" : "Standby";
-        var proposer = request.Name.StartsWith(NodeNames.Proposer, StringComparison.Ordinal) ? $$"""{"state":"{{state}}"}""" : "null";
         var slot = HasCopy(request.Name) ? 9 : 0;
-        var json = $$"""
-            {"ready": {{ready}}, "proposer": {{proposer}}, "replica": {{Replica}}, "acceptor": {"trimmedTo": 9},
-             "learner": {"snapshotSlot": {{slot}}, "appliedTo": {{slot}} } }
-            """;
-        return Task.FromResult(new MemberStatusResponse { Json = json });
+        var isProposer = request.Name.StartsWith(NodeNames.Proposer, StringComparison.Ordinal);
+        var status = SampleReports.Node(request.Name) with
+        {
+            Ready = !Unready.ContainsKey(request.Name),
+            Reason = Unready.ContainsKey(request.Name) ? "it is not ready" : "",
+            Proposer = isProposer ? SampleReports.Proposer(request.Name == leader, "0.1.5") : null,
+            Acceptor = SampleReports.Acceptor("", "Active", trimmedTo: 9),
+            Learner = SampleReports.Learner("", slot, slot),
+            Replica = Replica,
+        };
+        return Task.FromResult(new MemberStatusResponse { Json = status.ToJson() });
     }
 
     public override Task<MoveLeaderResponse> MoveLeader(MoveLeaderRequest request, ServerCallContext context)

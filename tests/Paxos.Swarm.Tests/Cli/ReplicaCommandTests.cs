@@ -1,5 +1,6 @@
 using System.Runtime.Versioning;
 using System.Text.Json.Nodes;
+using Paxos.Api.Status;
 using Paxos.Operator.Api.Resource;
 
 namespace Paxos.Swarm.Tests.Cli;
@@ -8,10 +9,11 @@ namespace Paxos.Swarm.Tests.Cli;
 [SupportedOSPlatform("linux")]
 public sealed class ReplicaCommandTests : IDisposable
 {
-    private const string Streaming = """
-        {"readOnly": true, "state": "Streaming", "sentence": "It follows.\u001b", "revision": 90, "sourceRevision": 92,
-         "lagMilliseconds": 15, "comparedAt": "2026-01-02T03:04:05+00:00"}
-        """;
+    private static readonly ReplicaStatus Streaming = SampleReports.Streaming("https://etcd1:2379") with
+    {
+        Sentence = "It follows.\e",
+        ComparedAt = new(2026, 1, 2, 3, 4, 5, TimeSpan.Zero),
+    };
 
     private static readonly ReplicaSpec Source = new() { Endpoints = ["https://etcd1:2379"] };
 
@@ -21,13 +23,13 @@ public sealed class ReplicaCommandTests : IDisposable
 
     // The fake node has no quota service, so a deployment that calls it fails.
     [Theory]
-    [InlineData(true, Streaming, true, "spec.quotas is not applied, because a replica has its source's quotas.")]
-    [InlineData(false, Streaming, true, "After a promotion, run: paxosctl swarm deploy -f FILE")]
-    [InlineData(true, "null", false, "No client node reports yet whether the cluster is a replica.")]
-    public async Task Quotas_wait_for_the_promotion(bool namesSource, string replica, bool succeeds, string words)
+    [InlineData(true, true, true, "spec.quotas is not applied, because a replica has its source's quotas.")]
+    [InlineData(false, true, true, "After a promotion, run: paxosctl swarm deploy -f FILE")]
+    [InlineData(true, false, false, "No client node reports yet whether the cluster is a replica.")]
+    public async Task Quotas_wait_for_the_promotion(bool namesSource, bool isReported, bool succeeds, string words)
     {
         await using var client = await FakeClientNode.StartAsync();
-        client.Replica = replica;
+        client.Replica = isReported ? Streaming : null;
         var quotas = new StackCase("everything").Read().Spec.Quotas;
         ClusterSpec Change(ClusterSpec spec) => spec with { ReplicaOf = namesSource ? Source : null, Quotas = quotas };
         docker.Run(FakeDocker.Documented(client.Port, Change));
