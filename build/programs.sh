@@ -109,7 +109,7 @@ program_sources() {
       paxos-node) echo node ;;
       paxosctl)
         printf '%s\n' cli swarm/Paxos.Swarm{,.Rollout} node/Paxos.{Api,Backup,Protocol}
-        printf '%s\n' operator/Paxos.{Operator.Api,Operator.Planning,Kubernetes}
+        printf '%s\n' operator/Paxos.{Administration,Operator.Api,Operator.Planning,Kubernetes}
         ;;
       paxos-operator) printf '%s\n' operator node/Paxos.Api ;;
     esac

@@ -1,5 +1,7 @@
 using System.CommandLine;
 using System.CommandLine.Help;
+using Paxos.Administration.Failures;
+using Paxos.Administration.Reporting;
 using Paxos.Api.Text;
 using Paxos.Backup.Storage;
 using Paxos.Cli.Archives;
@@ -20,7 +22,6 @@ using Paxos.Cli.Inspecting;
 using Paxos.Cli.Issuing;
 using Paxos.Cli.Local;
 using Paxos.Cli.Operator;
-using Paxos.Cli.Output;
 using Paxos.Cli.Reconfiguring;
 using Paxos.Cli.Replicas;
 using Paxos.Cli.Rescuing;

@@ -1,6 +1,6 @@
-using Paxos.Cli.Failures;
-using Paxos.Cli.Security;
-using Paxos.Cli.Tls;
+using Paxos.Administration.Failures;
+using Paxos.Administration.Security;
+using Paxos.Administration.Tls;
 using Paxos.Node.Protos;
 using Paxos.Operator.Api.Resource;
 

@@ -1,6 +1,5 @@
-using Paxos.Cli.Commands;
-using Paxos.Cli.Failures;
-using Paxos.Cli.Output;
+using Paxos.Administration.Failures;
+using Paxos.Administration.Reporting;
 using Paxos.Operator.Api.Resource;
 using Paxos.Swarm.Rollout.Docker;
 using Paxos.Swarm.Rollout.Planning;
@@ -13,7 +12,7 @@ internal static class GeneratedStack
     /// <summary>Needs no Docker. But on a manager the file keeps what the stack has, so as not to lock or open it.</summary>
     /// <exception cref="CommandFailure">The resource or the folder is refused.</exception>
     public static async Task<StackPlan> CreateAsync(
-        CommandContext context, PaxosCluster resource, StackAccess access, CancellationToken cancellationToken)
+        RolloutContext context, PaxosCluster resource, StackAccess access, CancellationToken cancellationToken)
     {
         var name = resource.Metadata.Name;
         var observed = await ObserveAsync(context, resource, access, cancellationToken);
@@ -32,7 +31,7 @@ internal static class GeneratedStack
         certificates.Remember(stack);
         if (cluster.Spec.Auth.Enabled && former is null)
         {
-            context.WriteWarning("warning: a stack file cannot create users. A new cluster admits only root until you run: paxosctl "
+            context.Reporter.Warn("warning: a stack file cannot create users. A new cluster admits only root until you run: paxosctl "
                 + $"swarm deploy -f {ShellWord.Quote(access.Resource)}");
         }
 
@@ -40,9 +39,9 @@ internal static class GeneratedStack
     }
 
     private static async Task<StackObservation> ObserveAsync(
-        CommandContext context, PaxosCluster resource, StackAccess access, CancellationToken cancellationToken)
+        RolloutContext context, PaxosCluster resource, StackAccess access, CancellationToken cancellationToken)
     {
-        var docker = DockerCli.FromEnvironment(context.Environment);
+        var docker = DockerCli.FromEnvironment(context.ReadVariable);
         try
         {
             await docker.CheckManagerAsync(cancellationToken);

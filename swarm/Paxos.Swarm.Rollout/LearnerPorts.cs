@@ -1,9 +1,8 @@
 using System.Text.Json;
 using Grpc.Core;
+using Paxos.Administration.Connections;
+using Paxos.Administration.Security;
 using Paxos.Api.Status;
-using Paxos.Cli.CommandLine;
-using Paxos.Cli.Connections;
-using Paxos.Cli.Security;
 using Paxos.Node.Protos;
 using Paxos.Operator.Api;
 using Paxos.Operator.Api.Certificates;

@@ -1,7 +1,6 @@
 using System.Diagnostics;
-using Paxos.Cli.Commands;
-using Paxos.Cli.Failures;
-using Paxos.Cli.Streams;
+using Paxos.Administration.Failures;
+using Paxos.Administration.Reporting;
 using Paxos.Swarm.Rollout.Docker;
 
 namespace Paxos.Swarm.Rollout;
@@ -31,7 +30,7 @@ internal interface IRollingUpdateTarget
 /// </remarks>
 /// <param name="allowDowntime">Whether an acceptor may be replaced although writes stop until it is back.</param>
 internal sealed class RollingUpdate(
-    CommandContext context, DockerCli docker, string stack, StackAccess access, IRollingUpdateTarget target, bool allowDowntime)
+    RolloutContext context, DockerCli docker, string stack, StackAccess access, IRollingUpdateTarget target, bool allowDowntime)
 {
     /// <summary>A node is changed again only when another node has moved to its host meanwhile.</summary>
     private const int AttemptsMax = 3;
@@ -44,7 +43,7 @@ internal sealed class RollingUpdate(
     /// <summary>Longer than a container may take to stop: until then it keeps its ports, and no host is free for the next one.</summary>
     private static readonly TimeSpan SchedulingTimeout = TimeSpan.FromSeconds(30);
 
-    private readonly ProgressLine progress = new(context.Environment);
+    private readonly IProgressLine progress = context.Reporter.StartProgress();
 
     /// <summary>Whether the cluster said before the update that it does not serve.</summary>
     public bool IsDown { get; init; }

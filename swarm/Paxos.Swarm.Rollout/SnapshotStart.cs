@@ -1,14 +1,11 @@
 using System.Runtime.CompilerServices;
 using Google.Protobuf;
 using Grpc.Core;
+using Paxos.Administration.Connections;
+using Paxos.Administration.Failures;
+using Paxos.Administration.Reporting;
 using Paxos.Api.Backups;
 using Paxos.Api.Network;
-using Paxos.Cli.CommandLine;
-using Paxos.Cli.Commands;
-using Paxos.Cli.Connections;
-using Paxos.Cli.Failures;
-using Paxos.Cli.Output;
-using Paxos.Cli.Streams;
 using Paxos.Node.Protos;
 using Paxos.Operator.Api.Nodes;
 using Paxos.Swarm.Rollout.Docker;
@@ -21,7 +18,7 @@ namespace Paxos.Swarm.Rollout;
 /// from that one. Swarm itself carries no file of more than 500 KB, and <c>docker exec</c> reaches only this host.
 /// </summary>
 /// <param name="timeout">The longest time for each wait. An upload that makes progress has no limit.</param>
-internal sealed class SnapshotStart(CommandContext context, DockerCli docker, StackAccess access, SwarmHosts hosts, TimeSpan timeout)
+internal sealed class SnapshotStart(RolloutContext context, DockerCli docker, StackAccess access, SwarmHosts hosts, TimeSpan timeout)
 {
     private const int PartBytes = 64 << 10;
     private const string Advice = "The store serves nothing until it has the snapshot. Fix that, and run the same command again.";
@@ -92,7 +89,7 @@ internal sealed class SnapshotStart(CommandContext context, DockerCli docker, St
         yield return new() { Learner = learner, File = UploadName.Of(snapshot).ToString() };
         snapshot.Position = 0;
         using var progress = new SlowProgress(
-            context.Environment, () => $"Sending the snapshot: {GoText.Size(snapshot.Position)} of {GoText.Size(snapshot.Length)}");
+            context.Reporter, () => $"Sending the snapshot: {snapshot.Position >> 20} of {snapshot.Length >> 20} MiB");
         var part = new byte[PartBytes];
         while (await snapshot.ReadAsync(part, cancellationToken) is > 0 and var count)
         {

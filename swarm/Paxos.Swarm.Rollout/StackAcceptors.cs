@@ -1,6 +1,5 @@
-using Paxos.Cli.Commands;
-using Paxos.Cli.Failures;
-using Paxos.Cli.Reconfiguring;
+using Paxos.Administration.Failures;
+using Paxos.Administration.Reconfiguring;
 using Paxos.Node.Protos;
 using Paxos.Operator.Api.Nodes;
 using Paxos.Swarm.Rollout.Docker;
@@ -18,7 +17,7 @@ namespace Paxos.Swarm.Rollout;
 /// First the number is adjusted: start the new services, ask the leader for one membership change, and remove the surplus services. Then
 /// the running acceptors that must change hosts move, with one membership change each.
 /// </remarks>
-internal sealed class StackAcceptors(CommandContext context, DockerCli docker, StackChange change, StepWait wait)
+internal sealed class StackAcceptors(RolloutContext context, DockerCli docker, StackChange change, StepWait wait)
 {
     /// <summary>Whether a service or the set of acceptors was changed.</summary>
     public bool HasChanged { get; private set; }
@@ -144,7 +143,7 @@ internal sealed class StackAcceptors(CommandContext context, DockerCli docker, S
         {
             var decided = await leader.ChangeAsync(state, request, wait.Timeout, cancellationToken);
             var complete = await leader.WaitAsync(decided.Epoch, AcceptorsPhase.Complete, wait.Timeout, cancellationToken);
-            wait.Report(AcceptorsOutput.Summarise(complete));
+            wait.Report(complete.Summarise());
         }
     }
 

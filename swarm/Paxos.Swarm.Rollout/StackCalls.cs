@@ -1,8 +1,6 @@
 using System.Diagnostics;
-using Paxos.Cli.Commands;
-using Paxos.Cli.Connections;
-using Paxos.Cli.Failures;
-using Paxos.Cli.Streams;
+using Paxos.Administration.Connections;
+using Paxos.Administration.Failures;
 using Paxos.Operator.Api.Quotas;
 using Paxos.Operator.Api.Resource;
 using Paxos.Swarm.Rollout.Docker;
@@ -13,8 +11,10 @@ namespace Paxos.Swarm.Rollout;
 /// Sends a deployment's administrative requests to a cluster on Docker Swarm: those that make its users and key-prefix quotas match the
 /// PaxosCluster file (the resource). It retries while the nodes start.
 /// </summary>
-internal sealed class StackCalls(CommandContext context, StackAccess access, SwarmHosts hosts, TimeSpan timeout)
+internal sealed class StackCalls(RolloutContext context, StackAccess access, SwarmHosts hosts, TimeSpan timeout)
 {
+    private static readonly TimeSpan PauseAfterFailure = TimeSpan.FromMilliseconds(250);
+
     /// <summary>
     /// Retries a change until the cluster is available. Each attempt must read the state again, because a response may be lost.
     /// </summary>
@@ -35,7 +35,7 @@ internal sealed class StackCalls(CommandContext context, StackAccess access, Swa
     {
         using var members = new StackMembers(context, services, hosts, access);
         var clock = Stopwatch.StartNew();
-        var progress = new ProgressLine(context.Environment);
+        var progress = context.Reporter.StartProgress();
         while (true)
         {
             try
@@ -43,7 +43,7 @@ internal sealed class StackCalls(CommandContext context, StackAccess access, Swa
                 if (await StackReplica.IsReadOnlyAsync(members, services, cancellationToken))
                 {
                     progress.End();
-                    context.WriteWarning($"{field} is not applied, because a replica has its source's {what}. After a promotion, run: "
+                    context.Reporter.Warn($"{field} is not applied, because a replica has its source's {what}. After a promotion, run: "
                         + (removal ?? "paxosctl swarm deploy -f FILE"));
                     return;
                 }
@@ -56,7 +56,7 @@ internal sealed class StackCalls(CommandContext context, StackAccess access, Swa
             catch (CommandFailure failure) when (failure.ExitCode == PaxosctlExitCode.Unreachable && clock.Elapsed < timeout)
             {
                 progress.Show($"Waiting to set the {what}: {failure.Message}");
-                await Task.Delay(CommandContext.PauseAfterFailure, cancellationToken);
+                await Task.Delay(PauseAfterFailure, cancellationToken);
             }
             catch (CommandFailure failure)
             {
@@ -69,7 +69,7 @@ internal sealed class StackCalls(CommandContext context, StackAccess access, Swa
         void PrintStep(string line)
         {
             progress.End();
-            context.WriteError(line);
+            context.Reporter.Note(line);
         }
     }
 

@@ -2,11 +2,10 @@ using System.Globalization;
 using System.Net;
 using System.Security.Cryptography;
 using System.Text;
-using Paxos.Cli.Commands;
-using Paxos.Cli.Connections;
-using Paxos.Cli.Failures;
-using Paxos.Cli.Security;
-using Paxos.Cli.Tls;
+using Paxos.Administration.Connections;
+using Paxos.Administration.Failures;
+using Paxos.Administration.Security;
+using Paxos.Administration.Tls;
 using Paxos.Operator.Api;
 using Paxos.Operator.Api.Nodes;
 using Paxos.Operator.Api.Resource;
@@ -22,7 +21,7 @@ namespace Paxos.Swarm.Rollout;
 /// <param name="services">Those that run. If they have certificates, their folder must exist.</param>
 /// <param name="hosts">The server certificate names them if ports are published.</param>
 internal sealed class StackCertificates(
-    CommandContext context, PaxosCluster cluster, StackAccess access, IReadOnlyList<StackService> services, IReadOnlyList<SwarmHost> hosts)
+    RolloutContext context, PaxosCluster cluster, StackAccess access, IReadOnlyList<StackService> services, IReadOnlyList<SwarmHost> hosts)
 {
     /// <summary>The server certificate covers at least this many client nodes, because adding a name later restarts every node.</summary>
     private const int ClientNamesMin = 9;
@@ -36,7 +35,7 @@ internal sealed class StackCertificates(
     private TimeSpan Lifetime => cluster.Spec.Tls.ValidityDays is { } days ? TimeSpan.FromDays(days) : TlsFolder.DefaultLifetime;
 
     /// <summary>Removes the stack's secrets that none of its nodes has any more.</summary>
-    public static async Task RemoveUnusedAsync(CommandContext context, DockerCli docker, string stack, CancellationToken cancellationToken)
+    public static async Task RemoveUnusedAsync(RolloutContext context, DockerCli docker, string stack, CancellationToken cancellationToken)
     {
         var all = await docker.ReadLinesAsync(
             cancellationToken, "secret", "ls", "--format", "{{.Name}}", "--filter", $"label={ClusterLabels.Cluster}={stack}",
@@ -51,7 +50,7 @@ internal sealed class StackCertificates(
         }
         catch (CommandFailure failure)
         {
-            context.WriteWarning($"could not remove an old secret: {failure.Message}");
+            context.Reporter.Warn($"could not remove an old secret: {failure.Message}");
         }
     }
 
@@ -91,7 +90,7 @@ internal sealed class StackCertificates(
         folder.Ensure(BuildRequest(stack));
         if (isNew)
         {
-            context.WriteWarning($"created the CAs and certificates in '{folder.Root}'. Keep the folder: every later change needs it.");
+            context.Reporter.Warn($"created the CAs and certificates in '{folder.Root}'. Keep the folder: every later change needs it.");
         }
 
         if (renews)
@@ -99,14 +98,14 @@ internal sealed class StackCertificates(
             folder.Renew(folder.Pairs, Lifetime);
         }
 
-        folder.DescribeDueAuthorities().ToList().ForEach(context.WriteWarning);
+        folder.DescribeDueAuthorities().ToList().ForEach(context.Reporter.Warn);
     }
 
     /// <summary>Lets this user's paxosctl find the folder for the stack's published ports.</summary>
     public void Remember(StackPlan stack)
     {
         var ports = stack.Services.SelectMany(plan => plan.Ports).Where(port => port.Target == NodeImage.ClientPort);
-        new KnownStacks(context.Environment.ReadVariable).Add(folder.Root, [.. ports.Select(port => port.Published)]);
+        new KnownStacks(context.ReadVariable).Add(folder.Root, [.. ports.Select(port => port.Published)]);
     }
 
     /// <summary>Returns null if there is no folder.</summary>

@@ -1,8 +1,7 @@
 using Grpc.Core;
-using Paxos.Cli.Commands;
-using Paxos.Cli.Failures;
-using Paxos.Cli.Output;
-using Paxos.Cli.Tls;
+using Paxos.Administration.Failures;
+using Paxos.Administration.Reporting;
+using Paxos.Administration.Tls;
 using Paxos.Node.Protos;
 using Paxos.Operator.Api.Nodes;
 using Paxos.Operator.Api.Resource;
@@ -17,7 +16,7 @@ namespace Paxos.Swarm.Rollout;
 /// </summary>
 /// <param name="timeout">The longest time to wait for a learner.</param>
 internal sealed class StackCredentials(
-    CommandContext context, DockerCli docker, PaxosCluster cluster, StackAccess access, SwarmHosts hosts, TimeSpan timeout)
+    RolloutContext context, DockerCli docker, PaxosCluster cluster, StackAccess access, SwarmHosts hosts, TimeSpan timeout)
 {
     /// <summary>The learner makes several requests to a bucket.</summary>
     private static readonly TimeSpan CallTimeout = TimeSpan.FromSeconds(30);
@@ -67,12 +66,12 @@ internal sealed class StackCredentials(
         if (archived is not null)
         {
             Files.Write(archived, DateTimeOffset.UtcNow);
-            context.WriteWarning($"restored the clients' CA and the passwords from the archive into '{Folder.Root}'.");
+            context.Reporter.Warn($"restored the clients' CA and the passwords from the archive into '{Folder.Root}'.");
         }
 
         if ((archived is not null || isRestored) && Files.ListNew(archived).ToList() is [_, ..] fresh)
         {
-            context.WriteWarning($"the data is restored, but these are new: {string.Join(", ", fresh)}. Give them to the applications, or "
+            context.Reporter.Warn($"the data is restored, but these are new: {string.Join(", ", fresh)}. Give them to the applications, or "
                 + "put a saved copy of the folder in its place and deploy with --allow-downtime. An archive holds them only if it has "
                 + "spec.backup.encryptionSecret.");
         }
@@ -124,7 +123,7 @@ internal sealed class StackCredentials(
     {
         if (!PortsOf(services).HasWay)
         {
-            context.WriteWarning($"the CA and the passwords are not archived: {LearnerPorts.NoWay}. Keep a copy of '{Folder.Root}'.");
+            context.Reporter.Warn($"the CA and the passwords are not archived: {LearnerPorts.NoWay}. Keep a copy of '{Folder.Root}'.");
             return;
         }
 

@@ -1,8 +1,5 @@
 using System.Diagnostics;
-using System.Text.Json.Nodes;
-using Paxos.Cli.Commands;
-using Paxos.Cli.Failures;
-using Paxos.Operator.Api;
+using Paxos.Administration.Failures;
 using Paxos.Operator.Api.Resource;
 using Paxos.Swarm.Rollout.Docker;
 using Paxos.Swarm.Rollout.Planning;
@@ -15,11 +12,11 @@ namespace Paxos.Swarm.Rollout;
 /// </summary>
 /// <param name="timeout">The longest time to wait for each node.</param>
 internal sealed class StackDeployment(
-    CommandContext context, PaxosCluster resource, StackAccess access, DeploymentOptions options, TimeSpan timeout)
+    RolloutContext context, PaxosCluster resource, StackAccess access, DeploymentOptions options, TimeSpan timeout)
 {
-    private readonly DockerCli docker = DockerCli.FromEnvironment(context.Environment);
+    private readonly DockerCli docker = DockerCli.FromEnvironment(context.ReadVariable);
 
-    /// <summary>Whether the plan is only printed.</summary>
+    /// <summary>Whether it only plans.</summary>
     public bool IsDryRun { get; init; }
 
     /// <summary>The file of a recovery from a snapshot.</summary>
@@ -27,9 +24,9 @@ internal sealed class StackDeployment(
 
     private string Name => resource.Metadata.Name;
 
-    /// <summary>Deploys the stack and prints its nodes.</summary>
+    /// <summary>Deploys the stack, and waits until it is ready.</summary>
     /// <exception cref="CommandFailure">The deployment is refused, or the stack is not ready in time.</exception>
-    public async Task RunAsync(CancellationToken cancellationToken)
+    public async Task<DeploymentResult> RunAsync(CancellationToken cancellationToken)
     {
         var records = new StackRecords(docker, Name);
         var observed = await new StackObserver(context, docker, resource, access).ReadAsync(records, cancellationToken);
@@ -50,11 +47,10 @@ internal sealed class StackDeployment(
             ? new StackCertificates(context, cluster, access, observed.Services, observed.Hosts.All)
             : null;
         var plan = planner.Plan(certificates?.Observe(planner.Stack, planner.Stage, planner.Kept, options.Renews), DateTimeOffset.UtcNow);
+        var result = new DeploymentResult(cluster, observed.Hosts, [.. plan.Steps.SelectMany(step => step.Lines)]);
         if (IsDryRun)
         {
-            var lines = plan.Steps.SelectMany(step => step.Lines).ToList();
-            context.Printer.Print(new JsonObject { ["plan"] = lines.ToJsonArray() }, output => lines.ForEach(output.WriteLine));
-            return;
+            return result;
         }
 
         var (services, record) = await ActAsync(plan, observed, planner, certificates, records, cancellationToken);
@@ -67,20 +63,17 @@ internal sealed class StackDeployment(
         if (!await new StackCredentials(context, docker, cluster, access, observed.Hosts, timeout).SettleAsync(services, cancellationToken))
         {
             // No application can connect before that, so it loses nothing by the downtime.
-            await new StackDeployment(context, resource, access, new(AllowsDowntime: true), timeout).RunAsync(cancellationToken);
-            return;
+            return await new StackDeployment(context, resource, access, new(AllowsDowntime: true), timeout).RunAsync(cancellationToken);
         }
 
         if (Snapshot is not null)
         {
             // A plain deployment takes the restore source off the learners. Otherwise the owner's next one would restart them.
             var plain = new DeploymentOptions(AllowsDowntime: !SnapshotStart.CanRollLearners(plan.Stack));
-            await new StackDeployment(context, resource, access, plain, timeout).RunAsync(cancellationToken);
-            return;
+            return await new StackDeployment(context, resource, access, plain, timeout).RunAsync(cancellationToken);
         }
 
-        await new StackReadiness(context, docker, Name, access).PrintAsync(
-            services, observed.Hosts, new FirstSteps(context, cluster, access, observed.Hosts), cancellationToken);
+        return result with { Services = services };
     }
 
     private async Task<(IReadOnlyList<StackService> Services, StackRecord Record)> ActAsync(
@@ -102,12 +95,12 @@ internal sealed class StackDeployment(
             switch (step)
             {
                 case Warn(var text):
-                    context.WriteWarning(text);
+                    context.Reporter.Warn(text);
                     break;
                 case LabelHost(var host, var labels):
                     var additions = labels.SelectMany(label => new[] { "--label-add", $"{label}=true" });
                     await docker.RunAsync(["node", "update", .. additions, host.Id], cancellationToken);
-                    context.WriteWarning($"labelled the host {host.Name}: {string.Join(", ", labels)}.");
+                    context.Reporter.Warn($"labelled the host {host.Name}: {string.Join(", ", labels)}.");
                     break;
                 case WriteFolder(var root, _):
                     certificates!.Ensure(stack, options.Renews, readsArchive: true);
@@ -155,12 +148,12 @@ internal sealed class StackDeployment(
         var health = await members.ReadHealthAsync(cancellationToken);
         if (health.Serves == Serving.Unknown)
         {
-            context.WriteWarning($"all containers run, but whether the store serves is unknown: {health.Reason}.");
+            context.Reporter.Warn($"all containers run, but whether the store serves is unknown: {health.Reason}.");
         }
 
         if (record.ClusterId is { } former && health.ClusterId is { } present && former != present)
         {
-            context.WriteWarning($"this is a new store, {present}. The volumes of {string.Join(", ", record.Disks)} no longer have the "
+            context.Reporter.Warn($"this is a new store, {present}. The volumes of {string.Join(", ", record.Disks)} no longer have the "
                 + $"store {former}, so its keys are here only if they were restored or replicated.");
         }
 
@@ -170,11 +163,11 @@ internal sealed class StackDeployment(
     private async Task<string> ResolveImageAsync(
         string image, IReadOnlyList<StackService> services, SwarmHosts hosts, CancellationToken cancellationToken)
     {
-        var pinned = await new ImageResolver(context, docker, hosts).ResolveAsync(image, cancellationToken);
+        var pinned = await new ImageResolver(context.Reporter, docker, hosts).ResolveAsync(image, cancellationToken);
         if (ImageName.IsPinned(pinned)
             && services.Any(service => ImageName.IsPinned(service.Image) && !ImageName.IsSame(service.Image, pinned)))
         {
-            context.WriteWarning(
+            context.Reporter.Warn(
                 $"{image} now points to a different build; the nodes keep running the old one. To upgrade the nodes to the new build: "
                 + $"paxosctl swarm upgrade --stack {Name} --image {image}");
         }
@@ -182,3 +175,9 @@ internal sealed class StackDeployment(
         return pinned;
     }
 }
+
+/// <param name="Cluster">The resource with its defaults filled in.</param>
+/// <param name="Plan">The steps, as lines for the user.</param>
+/// <param name="Services">The services once the store serves; null after a dry run. One may still lack a host.</param>
+internal sealed record DeploymentResult(
+    PaxosCluster Cluster, SwarmHosts Hosts, IReadOnlyList<string> Plan, IReadOnlyList<StackService>? Services = null);

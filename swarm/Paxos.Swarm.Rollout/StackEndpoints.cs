@@ -1,7 +1,6 @@
-using Paxos.Cli.CommandLine;
-using Paxos.Cli.Failures;
-using Paxos.Cli.Security;
-using Paxos.Cli.Streams;
+using Paxos.Administration.Connections;
+using Paxos.Administration.Failures;
+using Paxos.Administration.Security;
 using Paxos.Operator.Api;
 using Paxos.Operator.Api.Nodes;
 using Paxos.Swarm.Rollout.Docker;
@@ -39,12 +38,12 @@ internal static class StackEndpoints
     /// <param name="readSettings">Reads the command's options. It gets root's files from the stack's TLS folder as their defaults.</param>
     /// <exception cref="CommandFailure">There is no such stack, or no way to it.</exception>
     public static async Task<IReadOnlyList<Endpoint>> ResolveAsync(
-        CommandEnvironment environment,
+        Func<string, string?> readVariable,
         string stack,
         Func<ConnectionFiles?, Task<ClientSettings>> readSettings,
         CancellationToken cancellationToken)
     {
-        var docker = DockerCli.FromEnvironment(environment);
+        var docker = DockerCli.FromEnvironment(readVariable);
         await docker.CheckManagerAsync(cancellationToken);
         var services = await StackState.ReadExistingAsync(docker, stack, cancellationToken);
         var hasTls = services.All(service => service.Tls != TlsStage.Off);

@@ -1,12 +1,10 @@
 using System.Diagnostics;
 using System.Text.Json;
+using Paxos.Administration.Connections;
+using Paxos.Administration.Failures;
+using Paxos.Administration.Reconfiguring;
+using Paxos.Administration.Reporting;
 using Paxos.Api.Status;
-using Paxos.Cli.Commands;
-using Paxos.Cli.Connections;
-using Paxos.Cli.Failures;
-using Paxos.Cli.Output;
-using Paxos.Cli.Reconfiguring;
-using Paxos.Cli.Streams;
 using Paxos.Node.Protos;
 using Paxos.Operator.Api.Nodes;
 using Paxos.Swarm.Rollout.Docker;
@@ -26,17 +24,16 @@ internal sealed class StackMembers : IDisposable
     /// <summary>Enough for several attempts, so that one of them succeeds on a busy machine.</summary>
     private static readonly TimeSpan TransferTimeout = TimeSpan.FromSeconds(10);
 
-    private readonly CommandContext context;
+    private readonly RolloutContext context;
     private readonly IReadOnlyList<StackService> services;
     private readonly StoreConnection? connection;
     private readonly bool isOwn;
 
-    /// <param name="context">Its endpoints are asked where there is no other way. They may belong to another cluster.</param>
-    public StackMembers(CommandContext context, IReadOnlyList<StackService> services, SwarmHosts hosts, StackAccess access)
+    public StackMembers(RolloutContext context, IReadOnlyList<StackService> services, SwarmHosts hosts, StackAccess access)
     {
         this.context = context;
         this.services = services;
-        var own = StackEndpoints.List(DockerCli.FromEnvironment(context.Environment), services, hosts, access.SettingsFor);
+        var own = StackEndpoints.List(DockerCli.FromEnvironment(context.ReadVariable), services, hosts, access.SettingsFor);
         var given = from client in services.Where(service => service.Roles.Contains(NodeNames.Client)).TakeLast(1)
                     from endpoint in context.Endpoints
                     select endpoint with { Settings = access.SettingsFor(client) };
@@ -53,7 +50,7 @@ internal sealed class StackMembers : IDisposable
         isOwn ? connection! : throw CommandFailure.Rejected($"The stack cannot be asked: {StackEndpoints.NoWay}.");
 
     /// <inheritdoc cref="OwnConnection"/>
-    public AcceptorsConnection Acceptors => field ??= new AcceptorsConnection(OwnConnection, context.Environment);
+    public AcceptorsConnection Acceptors => field ??= new AcceptorsConnection(OwnConnection, context.Reporter);
 
     private StoreConnection Connection => connection ?? OwnConnection;
 
@@ -150,7 +147,7 @@ internal sealed class StackMembers : IDisposable
     /// stopped anyway. It tries once more during shutdown; failing that, an election briefly delays writes.
     /// </summary>
     /// <param name="target">The next leader; empty for any.</param>
-    public async Task TransferLeadershipAsync(string leader, string target, ProgressLine progress, CancellationToken cancellationToken)
+    public async Task TransferLeadershipAsync(string leader, string target, IProgressLine progress, CancellationToken cancellationToken)
     {
         progress.Show($"Transferring leadership away from {leader}.");
         var clock = Stopwatch.StartNew();

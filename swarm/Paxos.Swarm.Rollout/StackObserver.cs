@@ -1,4 +1,3 @@
-using Paxos.Cli.Commands;
 using Paxos.Operator.Api.Nodes;
 using Paxos.Operator.Api.Resource;
 using Paxos.Swarm.Rollout.Docker;
@@ -7,7 +6,7 @@ using Paxos.Swarm.Rollout.Planning;
 namespace Paxos.Swarm.Rollout;
 
 /// <summary>Asks the swarm and the cluster for all that a deployment's plan depends on. It changes nothing.</summary>
-internal sealed class StackObserver(CommandContext context, DockerCli docker, PaxosCluster cluster, StackAccess access)
+internal sealed class StackObserver(RolloutContext context, DockerCli docker, PaxosCluster cluster, StackAccess access)
 {
     public async Task<StackObservation> ReadAsync(StackRecords records, CancellationToken cancellationToken)
     {

@@ -1,18 +1,16 @@
 using System.Diagnostics;
 using System.Text;
-using Paxos.Cli.Commands;
-using Paxos.Cli.Connections;
-using Paxos.Cli.Failures;
-using Paxos.Cli.Output;
-using Paxos.Cli.Streams;
+using Paxos.Administration.Connections;
+using Paxos.Administration.Failures;
+using Paxos.Administration.Reporting;
 using Paxos.Operator.Api.Nodes;
 using Paxos.Swarm.Rollout.Docker;
 using Paxos.Swarm.Rollout.Planning;
 
 namespace Paxos.Swarm.Rollout;
 
-/// <summary>Waits until the store serves and every node is ready, and prints them.</summary>
-internal sealed class StackReadiness(CommandContext context, DockerCli docker, string stack, StackAccess access)
+/// <summary>Waits until the store serves and every node is ready.</summary>
+internal sealed class StackReadiness(RolloutContext context, DockerCli docker, string stack, StackAccess access)
 {
     private const string LogLines = "20";
     private const int ReasonsMax = 5;
@@ -32,7 +30,7 @@ internal sealed class StackReadiness(CommandContext context, DockerCli docker, s
         SwarmHosts hosts, TimeSpan timeout, Func<Task>? admit, CancellationToken cancellationToken)
     {
         var clock = Stopwatch.StartNew();
-        var progress = new ProgressLine(context.Environment);
+        var progress = context.Reporter.StartProgress();
         var shown = new HashSet<string>(StringComparer.Ordinal);
         while (true)
         {
@@ -57,7 +55,7 @@ internal sealed class StackReadiness(CommandContext context, DockerCli docker, s
             if (clock.Elapsed > StartTime && learner.Service is not null && shown.Count < ReasonsMax && shown.Add(learner.Reason))
             {
                 progress.End();
-                context.WriteWarning($"{learner.Service.Node} is not ready: {PrintableText.FromText(learner.Reason)}");
+                context.Reporter.Warn($"{learner.Service.Node} is not ready: {PrintableText.FromText(learner.Reason)}");
             }
 
             var state = health.Serves == Serving.Unknown && !services.All(HasWebPort) ? "containers run" : "nodes are ready";
@@ -81,25 +79,11 @@ internal sealed class StackReadiness(CommandContext context, DockerCli docker, s
         }
     }
 
-    /// <exception cref="CommandFailure">A node has no host.</exception>
-    public async Task PrintAsync(
-        IReadOnlyList<StackService> services, SwarmHosts hosts, FirstSteps steps, CancellationToken cancellationToken)
-    {
-        await new StackStatus(context, docker, stack, access).PrintReadyAsync(services, hosts, cancellationToken);
-        if (services.Where(service => !service.Task.Runs).Select(service => service.Node).ToArray() is [_, ..] stranded)
-        {
-            throw CommandFailure.Unreachable($"The store serves with the resource's settings, but no host is available for "
-                + $"{string.Join(", ", stranded)}. Bring the host back, or name another and deploy again.");
-        }
-
-        context.Printer.PrintMessage(steps.Describe(services));
-    }
-
     private static bool HasWebPort(StackService service) => service.Ports.ContainsKey(NodeImage.WebPort);
 
     // Time does not change a learner's refusal.
     private async Task CheckRefusalAsync(
-        IReadOnlyList<StackService> services, SwarmHosts hosts, ProgressLine progress, CancellationToken cancellationToken)
+        IReadOnlyList<StackService> services, SwarmHosts hosts, IProgressLine progress, CancellationToken cancellationToken)
     {
         if (await new LearnerPorts(docker, access, hosts, services).FindRefusalAsync(cancellationToken) is var (learner, reason))
         {

@@ -1,6 +1,6 @@
 using System.Globalization;
 using System.Text.Json;
-using Paxos.Cli.Failures;
+using Paxos.Administration.Failures;
 using Paxos.Swarm.Rollout.Docker;
 using Paxos.Swarm.Rollout.Planning;
 

@@ -1,5 +1,5 @@
+using Paxos.Administration.Failures;
 using Paxos.Api.Status;
-using Paxos.Cli.Failures;
 using Paxos.Operator.Api.Nodes;
 using Paxos.Swarm.Rollout.Docker;
 using Paxos.Swarm.Rollout.Planning;

@@ -1,5 +1,4 @@
-using Paxos.Cli.Commands;
-using Paxos.Cli.Failures;
+using Paxos.Administration.Failures;
 using Paxos.Operator.Api.Nodes;
 using Paxos.Swarm.Rollout.Docker;
 using Paxos.Swarm.Rollout.Planning;
@@ -12,7 +11,7 @@ namespace Paxos.Swarm.Rollout;
 /// <param name="observed">What the plan was made from.</param>
 /// <param name="timeout">The longest time to wait for each node.</param>
 internal sealed class StackServices(
-    CommandContext context, DockerCli docker, StackAccess access, StackObservation observed, bool allowDowntime, TimeSpan timeout)
+    RolloutContext context, DockerCli docker, StackAccess access, StackObservation observed, bool allowDowntime, TimeSpan timeout)
 {
     private readonly StepWait wait = new(context, timeout);
 
@@ -37,7 +36,7 @@ internal sealed class StackServices(
         }
         else if (added.Count + relabelled.Count == 0 && !acceptors.HasChanged)
         {
-            context.WriteWarning("All services are up to date.");
+            context.Reporter.Warn("All services are up to date.");
         }
 
         // Volumes left by a removed stack may hold a different acceptor membership, which can be corrected only once the nodes run.
@@ -106,7 +105,7 @@ internal sealed class StackServices(
         var isAtOnce = allowDowntime
             || (observed.Health.Serves != Serving.Yes && await ports.FindRefusalAsync(cancellationToken) is not null);
         var lines = change.Difference.Describe(services).Prepend($"Changes {(isAtOnce ? "at once" : "one after another")}:");
-        context.WriteWarning(string.Join('\n', lines));
+        context.Reporter.Warn(string.Join('\n', lines));
         if (isAtOnce)
         {
             await change.ChangeAllAsync(services, cancellationToken);

@@ -1,5 +1,4 @@
-using Paxos.Cli.Commands;
-using Paxos.Cli.Failures;
+using Paxos.Administration.Failures;
 using Paxos.Operator.Api;
 using Paxos.Operator.Api.Nodes;
 using Paxos.Swarm.Rollout.Docker;
@@ -8,7 +7,7 @@ using Paxos.Swarm.Rollout.Planning;
 namespace Paxos.Swarm.Rollout;
 
 /// <summary>Upgrades the nodes of a stack to another image, one by one.</summary>
-internal sealed class StackUpgrade(CommandContext context, DockerCli docker, string stack, StackAccess access, string image)
+internal sealed class StackUpgrade(RolloutContext context, DockerCli docker, string stack, StackAccess access, string image)
     : IRollingUpdateTarget
 {
     private string pinnedImage = "";
@@ -16,8 +15,9 @@ internal sealed class StackUpgrade(CommandContext context, DockerCli docker, str
     public string Goal => image;
 
     /// <param name="timeout">The longest time for each node, and for the other nodes to become ready before it.</param>
+    /// <returns>The number of nodes that were changed.</returns>
     /// <exception cref="CommandFailure">The image is missing or refused, a node may not be replaced, or one does not come back.</exception>
-    public async Task RunAsync(bool allowDowntime, TimeSpan timeout, CancellationToken cancellationToken)
+    public async Task<int> RunAsync(bool allowDowntime, TimeSpan timeout, CancellationToken cancellationToken)
     {
         await docker.CheckManagerAsync(cancellationToken);
         var services = await StackState.ReadExistingAsync(docker, stack, cancellationToken);
@@ -28,9 +28,8 @@ internal sealed class StackUpgrade(CommandContext context, DockerCli docker, str
             await CheckVersionChangeAsync(version, services, hosts, cancellationToken);
         }
 
-        pinnedImage = await new ImageResolver(context, docker, hosts).ResolveAsync(image, cancellationToken);
-        var changed = await new RollingUpdate(context, docker, stack, access, this, allowDowntime).RunAsync(timeout, cancellationToken);
-        context.Printer.PrintMessage(changed == 0 ? $"Every node already runs {image}." : $"Upgraded {changed} nodes to {image}.");
+        pinnedImage = await new ImageResolver(context.Reporter, docker, hosts).ResolveAsync(image, cancellationToken);
+        return await new RollingUpdate(context, docker, stack, access, this, allowDowntime).RunAsync(timeout, cancellationToken);
     }
 
     /// <summary>Whether a service runs the image. Exact builds are compared only if both are pinned to a digest or ID.</summary>

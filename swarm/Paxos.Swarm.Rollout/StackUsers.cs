@@ -1,10 +1,9 @@
 using System.Security.Cryptography;
 using System.Text;
-using Paxos.Cli.Commands;
-using Paxos.Cli.Connections;
-using Paxos.Cli.Failures;
-using Paxos.Cli.Output;
-using Paxos.Cli.Security;
+using Paxos.Administration.Connections;
+using Paxos.Administration.Failures;
+using Paxos.Administration.Reporting;
+using Paxos.Administration.Security;
 using Paxos.Operator.Api.Access;
 using Paxos.Operator.Api.Resource;
 using Paxos.Swarm.Rollout.Docker;
@@ -12,7 +11,7 @@ using Paxos.Swarm.Rollout.Docker;
 namespace Paxos.Swarm.Rollout;
 
 /// <summary>Reconciles a stack's users and roles with the resource, authenticating with root's certificate.</summary>
-internal sealed class StackUsers(CommandContext context, PaxosCluster cluster, StackAccess access, StackCalls calls)
+internal sealed class StackUsers(RolloutContext context, PaxosCluster cluster, StackAccess access, StackCalls calls)
 {
     public const string RootFile = "root-password";
     public const string Folder = "passwords";
@@ -102,12 +101,12 @@ internal sealed class StackUsers(CommandContext context, PaxosCluster cluster, S
     ];
 
     /// <exception cref="CommandFailure">The file has no password.</exception>
-    public static string ReadOrCreatePassword(CommandContext context, string user, string path)
+    public static string ReadOrCreatePassword(RolloutContext context, string user, string path)
     {
         if (!Path.Exists(path))
         {
             SecretFile.WriteAll((path, RandomNumberGenerator.GetHexString(32, lowercase: true) + "\n"));
-            context.WriteWarning($"generated the password of {user} in '{path}'.");
+            context.Reporter.Warn($"generated the password of {user} in '{path}'.");
         }
 
         var password = SecretFile.Read($"The password of {user} in", path).Text.TrimEnd('\r', '\n');

@@ -1,17 +1,16 @@
 using System.Diagnostics;
-using Paxos.Cli.Commands;
-using Paxos.Cli.Failures;
-using Paxos.Cli.Streams;
+using Paxos.Administration.Failures;
+using Paxos.Administration.Reporting;
 
 namespace Paxos.Swarm.Rollout;
 
 /// <summary>Waits for a step of a deployment, and shows what it waits for.</summary>
 /// <param name="timeout">The longest time for each step.</param>
-internal sealed class StepWait(CommandContext context, TimeSpan timeout)
+internal sealed class StepWait(RolloutContext context, TimeSpan timeout)
 {
     private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(500);
 
-    public ProgressLine Progress { get; } = new(context.Environment);
+    public IProgressLine Progress { get; } = context.Reporter.StartProgress();
 
     public TimeSpan Timeout => timeout;
 

@@ -1,5 +1,5 @@
 using System.Text.Json.Nodes;
-using Paxos.Cli.Security;
+using Paxos.Administration.Security;
 using Paxos.Operator.EndToEnd.Tests.Clusters;
 using Paxos.Operator.EndToEnd.Tests.Testbeds;
 using Xunit.Abstractions;

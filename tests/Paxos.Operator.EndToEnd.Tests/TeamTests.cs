@@ -1,6 +1,6 @@
 using System.Text;
 using System.Text.Json.Nodes;
-using Paxos.Cli.Security;
+using Paxos.Administration.Security;
 using Paxos.ControlPlane.Client;
 using Paxos.Operator.EndToEnd.Tests.Clusters;
 using Paxos.Operator.EndToEnd.Tests.Testbeds;

@@ -1,5 +1,5 @@
-using Paxos.Cli.Security;
-using Paxos.Cli.Tls;
+using Paxos.Administration.Security;
+using Paxos.Administration.Tls;
 
 namespace Paxos.Processes;
 

@@ -1,5 +1,5 @@
+using Paxos.Administration.Tls;
 using Paxos.Cli.Local;
-using Paxos.Cli.Tls;
 using Paxos.Node.Protos.Etcd;
 
 namespace Paxos.Processes;

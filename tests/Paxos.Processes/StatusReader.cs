@@ -1,6 +1,6 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
-using Paxos.Cli.Security;
+using Paxos.Administration.Security;
 
 namespace Paxos.Processes;
 

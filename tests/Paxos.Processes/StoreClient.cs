@@ -1,7 +1,7 @@
 using Google.Protobuf;
 using Grpc.Core;
 using Grpc.Net.Client;
-using Paxos.Cli.Security;
+using Paxos.Administration.Security;
 using Paxos.Node.Protos;
 using Paxos.Processes.Load;
 using Paxos.Protocol.Store;

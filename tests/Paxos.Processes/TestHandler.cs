@@ -1,7 +1,7 @@
 using System.Net;
 using System.Net.Security;
 using System.Net.Sockets;
-using Paxos.Cli.Security;
+using Paxos.Administration.Security;
 
 namespace Paxos.Processes;
 

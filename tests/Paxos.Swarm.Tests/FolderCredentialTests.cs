@@ -1,4 +1,4 @@
-using Paxos.Cli.Tls;
+using Paxos.Administration.Tls;
 using Paxos.Operator.Api.Resource;
 using Paxos.Swarm.Rollout;
 

@@ -1,4 +1,4 @@
-using Paxos.Cli.Failures;
+using Paxos.Administration.Failures;
 using Paxos.Node.Protos;
 using Paxos.Operator.Api;
 using Paxos.Operator.Api.Nodes;

@@ -1,11 +1,11 @@
 using System.CommandLine;
 using System.Text.Json.Nodes;
+using Paxos.Administration.Failures;
+using Paxos.Administration.Reporting;
 using Paxos.Backup.Format;
 using Paxos.Backup.Reading;
 using Paxos.Backup.Writing;
 using Paxos.Cli.Commands;
-using Paxos.Cli.Failures;
-using Paxos.Cli.Output;
 
 namespace Paxos.Cli.Archives;
 

@@ -1,12 +1,13 @@
 using System.CommandLine;
 using Grpc.Core;
+using Paxos.Administration.Connections;
+using Paxos.Administration.Failures;
+using Paxos.Administration.Reporting;
 using Paxos.Api;
 using Paxos.Backup.Format;
 using Paxos.Backup.Reading;
 using Paxos.Backup.Storage;
 using Paxos.Cli.Commands;
-using Paxos.Cli.Connections;
-using Paxos.Cli.Failures;
 using Paxos.Cli.Streams;
 using Paxos.Node.Protos;
 
@@ -58,7 +59,7 @@ internal sealed class ArchiveArguments
         }
         catch (BackupException exception)
         {
-            throw CommandFailure.Usage($"{option}: {Output.PrintableText.FromText(exception.Message)}");
+            throw CommandFailure.Usage($"{option}: {PrintableText.FromText(exception.Message)}");
         }
     }
 
@@ -109,7 +110,7 @@ internal sealed class ArchiveArguments
         var text = ReadOption(url, parsed, context) ?? (await context.QueryAsync(RequestStateAsync, cancellationToken))?.Url;
         return text is null ? null : new ArchiveAccess(
             ArchiveLocation.Parse(text)
-                ?? throw CommandFailure.Usage($"--archive must be {ArchiveLocation.Forms}. It is '{Output.PrintableText.FromText(text)}'."),
+                ?? throw CommandFailure.Usage($"--archive must be {ArchiveLocation.Forms}. It is '{PrintableText.FromText(text)}'."),
             ReadOption(keyFile, parsed, context),
             ReadOption(credentials, parsed, context),
             ReadOption(caFile, parsed, context));

@@ -1,4 +1,5 @@
 using System.Text.Json.Nodes;
+using Paxos.Administration.Reporting;
 using Paxos.Backup.Format;
 using Paxos.Backup.Reading;
 using Paxos.Backup.Writing;

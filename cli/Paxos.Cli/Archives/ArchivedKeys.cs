@@ -1,9 +1,9 @@
 using Google.Protobuf;
+using Paxos.Administration.Failures;
 using Paxos.Backup.Format;
 using Paxos.Backup.Origins;
 using Paxos.Backup.Reading;
 using Paxos.Cli.Commands;
-using Paxos.Cli.Failures;
 using Paxos.Cli.Streams;
 using Paxos.Node.Protos.Etcd;
 using Paxos.Protocol.Log;

@@ -1,14 +1,13 @@
 using System.CommandLine;
 using System.Diagnostics;
 using System.Text.Json.Nodes;
+using Paxos.Administration.Connections;
+using Paxos.Administration.Failures;
+using Paxos.Administration.Reporting;
 using Paxos.Backup.Format;
 using Paxos.Backup.Reading;
 using Paxos.Backup.Writing;
 using Paxos.Cli.Commands;
-using Paxos.Cli.Connections;
-using Paxos.Cli.Failures;
-using Paxos.Cli.Output;
-using Paxos.Cli.Streams;
 using Paxos.Node.Protos;
 
 namespace Paxos.Cli.Archives;

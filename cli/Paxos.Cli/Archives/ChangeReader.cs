@@ -1,10 +1,10 @@
 using Grpc.Core;
+using Paxos.Administration.Connections;
 using Paxos.Api.Network;
 using Paxos.Backup.Format;
 using Paxos.Backup.Origins;
 using Paxos.Backup.Reading;
 using Paxos.Cli.Commands;
-using Paxos.Cli.Connections;
 using Paxos.Node.Protos.Etcd;
 using Paxos.Protocol.Store;
 

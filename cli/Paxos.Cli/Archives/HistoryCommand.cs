@@ -1,5 +1,6 @@
 using System.CommandLine;
 using System.Text.Json.Nodes;
+using Paxos.Administration.Reporting;
 using Paxos.Backup.Reading;
 using Paxos.Backup.Storage;
 using Paxos.Cli.CommandLine;

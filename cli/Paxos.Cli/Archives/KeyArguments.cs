@@ -1,9 +1,9 @@
 using System.CommandLine;
 using Google.Protobuf;
+using Paxos.Administration.Connections;
+using Paxos.Administration.Failures;
 using Paxos.Cli.CommandLine;
 using Paxos.Cli.Commands;
-using Paxos.Cli.Connections;
-using Paxos.Cli.Failures;
 using Paxos.Node.Protos.Etcd;
 using Paxos.Protocol.Store;
 

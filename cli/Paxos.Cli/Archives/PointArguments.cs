@@ -1,9 +1,9 @@
 using System.CommandLine;
+using Paxos.Administration.Failures;
+using Paxos.Administration.Reporting;
 using Paxos.Backup.Format;
 using Paxos.Backup.Reading;
 using Paxos.Cli.CommandLine;
-using Paxos.Cli.Failures;
-using Paxos.Cli.Output;
 using Paxos.Cli.Streams;
 
 namespace Paxos.Cli.Archives;

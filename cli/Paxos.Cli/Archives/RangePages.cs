@@ -1,7 +1,7 @@
 using System.Runtime.CompilerServices;
 using Grpc.Core;
+using Paxos.Administration.Connections;
 using Paxos.Cli.Commands;
-using Paxos.Cli.Connections;
 using Paxos.Node.Protos.Etcd;
 
 namespace Paxos.Cli.Archives;

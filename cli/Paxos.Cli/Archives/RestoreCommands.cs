@@ -1,15 +1,15 @@
 using System.CommandLine;
 using System.Diagnostics;
 using System.Text.Json.Nodes;
+using Paxos.Administration.Failures;
+using Paxos.Administration.Reporting;
 using Paxos.Api.Backups;
 using Paxos.Api.Files;
 using Paxos.Backup.Etcd;
 using Paxos.Backup.Format;
 using Paxos.Backup.Reading;
 using Paxos.Cli.Commands;
-using Paxos.Cli.Failures;
 using Paxos.Cli.Output;
-using Paxos.Cli.Streams;
 using Paxos.Node.Protos;
 using Paxos.Operator.Api.Yaml;
 

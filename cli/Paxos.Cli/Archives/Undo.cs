@@ -1,7 +1,7 @@
 using System.Runtime.CompilerServices;
 using Google.Protobuf;
+using Paxos.Administration.Reporting;
 using Paxos.Cli.Commands;
-using Paxos.Cli.Streams;
 using Paxos.Node.Protos.Etcd;
 
 namespace Paxos.Cli.Archives;

@@ -1,7 +1,7 @@
 using Grpc.Core;
+using Paxos.Administration.Connections;
 using Paxos.Api.Backups;
 using Paxos.Cli.Commands;
-using Paxos.Cli.Connections;
 using Paxos.Cli.Inspecting;
 using Paxos.Node.Protos;
 using Paxos.Node.Protos.Etcd;

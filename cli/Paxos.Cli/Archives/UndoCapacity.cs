@@ -1,6 +1,6 @@
 using Google.Protobuf;
+using Paxos.Administration.Reporting;
 using Paxos.Cli.Inspecting;
-using Paxos.Cli.Output;
 using Paxos.Node.Protos;
 
 namespace Paxos.Cli.Archives;

@@ -1,9 +1,9 @@
 using System.CommandLine;
+using Paxos.Administration.Failures;
+using Paxos.Administration.Reporting;
 using Paxos.Backup.Reading;
 using Paxos.Cli.CommandLine;
 using Paxos.Cli.Commands;
-using Paxos.Cli.Failures;
-using Paxos.Cli.Streams;
 using Paxos.Node.Protos.Etcd;
 
 namespace Paxos.Cli.Archives;

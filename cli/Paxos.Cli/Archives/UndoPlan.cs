@@ -1,6 +1,7 @@
 using System.Diagnostics;
 using System.Text.Json.Nodes;
 using Google.Protobuf;
+using Paxos.Administration.Reporting;
 using Paxos.Cli.Output;
 
 namespace Paxos.Cli.Archives;

@@ -1,5 +1,5 @@
 using Google.Protobuf;
-using Paxos.Cli.Failures;
+using Paxos.Administration.Failures;
 
 namespace Paxos.Cli.Archives;
 

@@ -1,5 +1,4 @@
-using Paxos.Cli.CommandLine;
-using Paxos.Cli.Connections;
+using Paxos.Administration.Connections;
 
 namespace Paxos.Cli.Bench;
 

@@ -1,7 +1,7 @@
 using System.CommandLine;
+using Paxos.Administration.Failures;
+using Paxos.Administration.Reporting;
 using Paxos.Api.Text;
-using Paxos.Cli.Failures;
-using Paxos.Cli.Output;
 
 namespace Paxos.Cli.CommandLine;
 

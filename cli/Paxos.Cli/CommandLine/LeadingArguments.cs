@@ -1,7 +1,8 @@
 using System.CommandLine;
 using System.Globalization;
+using Paxos.Administration.Connections;
+using Paxos.Administration.Failures;
 using Paxos.Api.Text;
-using Paxos.Cli.Failures;
 
 namespace Paxos.Cli.CommandLine;
 

@@ -1,8 +1,8 @@
 using System.CommandLine;
-using Paxos.Cli.Failures;
-using Paxos.Cli.Security;
+using Paxos.Administration.Failures;
+using Paxos.Administration.Security;
+using Paxos.Administration.Tls;
 using Paxos.Cli.Streams;
-using Paxos.Cli.Tls;
 
 namespace Paxos.Cli.CommandLine;
 

@@ -1,6 +1,6 @@
 using System.CommandLine;
-using Paxos.Cli.Failures;
-using Paxos.Cli.Security;
+using Paxos.Administration.Failures;
+using Paxos.Administration.Security;
 
 namespace Paxos.Cli.CommandLine;
 

@@ -1,6 +1,6 @@
 using System.Globalization;
+using Paxos.Administration.Failures;
 using Paxos.Api.Text;
-using Paxos.Cli.Failures;
 
 namespace Paxos.Cli.CommandLine;
 

@@ -1,8 +1,10 @@
 using System.CommandLine;
+using Paxos.Administration.Connections;
+using Paxos.Administration.Failures;
+using Paxos.Administration.Security;
 using Paxos.Cli.CommandLine;
 using Paxos.Cli.Failures;
 using Paxos.Cli.Output;
-using Paxos.Cli.Security;
 using Paxos.Cli.Streams;
 
 namespace Paxos.Cli.Commands;

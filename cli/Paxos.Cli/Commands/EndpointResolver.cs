@@ -1,8 +1,8 @@
 using System.CommandLine;
+using Paxos.Administration.Connections;
+using Paxos.Administration.Failures;
+using Paxos.Administration.Security;
 using Paxos.Cli.CommandLine;
-using Paxos.Cli.Connections;
-using Paxos.Cli.Failures;
-using Paxos.Cli.Security;
 using Paxos.Cli.Streams;
 
 namespace Paxos.Cli.Commands;
@@ -21,7 +21,7 @@ internal interface ILocalDiscovery
 
 /// <summary>Finds the endpoints of a Swarm stack. <paramref name="readSettings"/> gets the stack's own files as defaults.</summary>
 internal delegate Task<IReadOnlyList<Endpoint>> StackResolver(
-    CommandEnvironment environment, string stack, Func<ConnectionFiles?, Task<ClientSettings>> readSettings, CancellationToken token);
+    Func<string, string?> readVariable, string stack, Func<ConnectionFiles?, Task<ClientSettings>> readSettings, CancellationToken token);
 
 /// <summary>Decides which cluster a command line means, and how to connect to it.</summary>
 /// <remarks>
@@ -49,7 +49,8 @@ internal sealed class EndpointResolver(
         if (userEndpoints is null && FindStack(parsed) is { } stack)
         {
             // ETCDCTL_ variables would belong to another store.
-            return (await resolveStack(environment, stack, it => ReadSettingsAsync(new(parsed), it), cancellationToken), null);
+            var ofStack = resolveStack(environment.ReadVariable, stack, it => ReadSettingsAsync(new(parsed), it), cancellationToken);
+            return (await ofStack, null);
         }
 
         var saved = userEndpoints is null && SavedConnection.FindDefault(SavedConnection.FindRoot(environment.ReadVariable)) is { } found

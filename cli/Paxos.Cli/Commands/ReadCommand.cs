@@ -1,9 +1,9 @@
 using System.CommandLine;
 using System.Text.Json.Nodes;
 using Google.Protobuf;
+using Paxos.Administration.Connections;
+using Paxos.Administration.Failures;
 using Paxos.Cli.CommandLine;
-using Paxos.Cli.Connections;
-using Paxos.Cli.Failures;
 using Paxos.Cli.Output;
 using Paxos.Node.Protos;
 

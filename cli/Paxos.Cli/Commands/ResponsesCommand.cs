@@ -1,7 +1,8 @@
 using System.CommandLine;
 using System.Globalization;
 using System.Text.Json.Nodes;
-using Paxos.Cli.Connections;
+using Paxos.Administration.Connections;
+using Paxos.Administration.Reporting;
 using Paxos.Cli.Output;
 using Paxos.Node.Protos;
 

@@ -1,9 +1,9 @@
 using System.CommandLine;
 using System.Globalization;
 using System.Text.Json.Nodes;
+using Paxos.Administration.Connections;
+using Paxos.Administration.Failures;
 using Paxos.Api.Status;
-using Paxos.Cli.Connections;
-using Paxos.Cli.Failures;
 using Paxos.Cli.Output;
 using Paxos.Node.Protos;
 

@@ -1,7 +1,7 @@
 using System.CommandLine;
 using Google.Protobuf;
+using Paxos.Administration.Failures;
 using Paxos.Cli.CommandLine;
-using Paxos.Cli.Failures;
 using Paxos.Cli.Output;
 using Paxos.Node.Protos;
 

@@ -1,6 +1,7 @@
 using System.CommandLine;
 using System.Text.Json.Nodes;
-using Paxos.Cli.Connections;
+using Paxos.Administration.Connections;
+using Paxos.Administration.Reporting;
 using Paxos.Cli.Output;
 using Paxos.Node.Protos;
 

@@ -1,5 +1,6 @@
 using System.CommandLine;
 using Google.Protobuf;
+using Paxos.Administration.Failures;
 using Paxos.Cli.CommandLine;
 using Paxos.Cli.Commands;
 using Paxos.Cli.Failures;

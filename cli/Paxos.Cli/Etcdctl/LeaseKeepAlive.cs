@@ -1,5 +1,6 @@
 using System.CommandLine;
 using Grpc.Core;
+using Paxos.Administration.Failures;
 using Paxos.Api.Network;
 using Paxos.Cli.CommandLine;
 using Paxos.Cli.Commands;

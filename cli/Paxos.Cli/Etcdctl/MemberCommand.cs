@@ -1,8 +1,8 @@
 using System.CommandLine;
 using System.Globalization;
+using Paxos.Administration.Connections;
 using Paxos.Cli.CommandLine;
 using Paxos.Cli.Commands;
-using Paxos.Cli.Connections;
 using Paxos.Cli.Output;
 using Paxos.Node.Protos.Etcd;
 

@@ -1,7 +1,8 @@
 using System.CommandLine;
+using Paxos.Administration.Connections;
+using Paxos.Administration.Failures;
 using Paxos.Cli.CommandLine;
 using Paxos.Cli.Commands;
-using Paxos.Cli.Connections;
 using Paxos.Cli.Failures;
 using Paxos.Cli.Output;
 using Paxos.Node.Protos.Etcd;

@@ -2,6 +2,7 @@ using System.Buffers;
 using System.Text;
 using System.Text.RegularExpressions;
 using Google.Protobuf;
+using Paxos.Administration.Failures;
 using Paxos.Cli.CommandLine;
 using Paxos.Cli.Failures;
 

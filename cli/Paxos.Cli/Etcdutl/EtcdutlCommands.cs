@@ -1,8 +1,8 @@
 using System.CommandLine;
+using Paxos.Administration.Failures;
 using Paxos.Cli.CommandLine;
 using Paxos.Cli.Commands;
 using Paxos.Cli.Etcdctl.Snapshots;
-using Paxos.Cli.Failures;
 
 namespace Paxos.Cli.Etcdutl;
 

@@ -1,5 +1,6 @@
 using System.CommandLine;
 using System.Text;
+using Paxos.Administration.Failures;
 using Paxos.Api.Backups;
 using Paxos.Api.Files;
 using Paxos.Backup.Etcd;

@@ -1,5 +1,5 @@
 using System.Globalization;
-using Paxos.Cli.Failures;
+using Paxos.Administration.Failures;
 using Paxos.Operator.Api;
 using Paxos.Protocol.Store;
 

@@ -1,6 +1,6 @@
 using System.Text.Json.Nodes;
 using Google.Protobuf;
-using Paxos.Cli.Output;
+using Paxos.Administration.Reporting;
 
 namespace Paxos.Cli.Inspecting;
 

@@ -1,10 +1,10 @@
 using System.CommandLine;
+using Paxos.Administration.Failures;
+using Paxos.Administration.Reporting;
+using Paxos.Administration.Security;
+using Paxos.Administration.Tls;
 using Paxos.Cli.CommandLine;
 using Paxos.Cli.Commands;
-using Paxos.Cli.Failures;
-using Paxos.Cli.Output;
-using Paxos.Cli.Security;
-using Paxos.Cli.Tls;
 
 namespace Paxos.Cli.Issuing;
 

@@ -1,8 +1,8 @@
 using System.Globalization;
 using System.Net;
 using System.Text.RegularExpressions;
+using Paxos.Administration.Failures;
 using Paxos.Api.Text;
-using Paxos.Cli.Failures;
 using Paxos.Operator.Api.Nodes;
 
 namespace Paxos.Cli.Issuing;

@@ -1,7 +1,8 @@
 using System.Text.Json.Nodes;
-using Paxos.Cli.CommandLine;
+using Paxos.Administration.Connections;
+using Paxos.Administration.Reporting;
+using Paxos.Administration.Tls;
 using Paxos.Cli.Output;
-using Paxos.Cli.Tls;
 using Paxos.Operator.Api;
 using Paxos.Operator.Api.Certificates;
 

@@ -2,8 +2,8 @@ using System.CommandLine;
 using k8s;
 using k8s.Exceptions;
 using k8s.KubeConfigModels;
-using Paxos.Cli.Failures;
-using Paxos.Cli.Output;
+using Paxos.Administration.Failures;
+using Paxos.Administration.Reporting;
 using Paxos.Cli.Streams;
 using Paxos.Kubernetes.Connection;
 

@@ -2,8 +2,8 @@ using System.Net;
 using System.Net.WebSockets;
 using System.Text.Json.Nodes;
 using k8s.Models;
+using Paxos.Administration.Failures;
 using Paxos.Api.Text;
-using Paxos.Cli.Failures;
 using Paxos.Kubernetes;
 using Paxos.Operator.Api.Resource;
 

@@ -1,7 +1,7 @@
 using System.Text.Json.Nodes;
 using k8s.Models;
+using Paxos.Administration.Failures;
 using Paxos.Api.Text;
-using Paxos.Cli.Failures;
 using Paxos.Kubernetes;
 
 namespace Paxos.Cli.Kubernetes;

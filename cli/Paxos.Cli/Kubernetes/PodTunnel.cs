@@ -1,5 +1,5 @@
 using System.Net.WebSockets;
-using Paxos.Cli.Streams;
+using Paxos.Administration.Connections;
 
 namespace Paxos.Cli.Kubernetes;
 

@@ -1,4 +1,4 @@
-using Paxos.Cli.Failures;
+using Paxos.Administration.Failures;
 
 namespace Paxos.Cli.Local;
 

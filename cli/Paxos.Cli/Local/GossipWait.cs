@@ -1,8 +1,7 @@
 using System.Diagnostics;
-using Paxos.Cli.CommandLine;
+using Paxos.Administration.Connections;
+using Paxos.Administration.Failures;
 using Paxos.Cli.Commands;
-using Paxos.Cli.Connections;
-using Paxos.Cli.Failures;
 using Paxos.Node.Protos;
 
 namespace Paxos.Cli.Local;

@@ -1,8 +1,9 @@
+using Paxos.Administration.Connections;
+using Paxos.Administration.Failures;
+using Paxos.Administration.Reconfiguring;
+using Paxos.Administration.Security;
 using Paxos.Cli.Commands;
-using Paxos.Cli.Connections;
-using Paxos.Cli.Failures;
 using Paxos.Cli.Reconfiguring;
-using Paxos.Cli.Security;
 using Paxos.Cli.Streams;
 using Paxos.Node.Protos;
 
@@ -87,7 +88,7 @@ internal sealed class LocalAcceptors(
         {
             var decided = await leader.ChangeAsync(state, request, timeout, cancellationToken);
             var completed = await leader.WaitAsync(decided.Epoch, AcceptorsPhase.Complete, timeout, cancellationToken);
-            foreach (var line in AcceptorsOutput.Warnings(completed.Names.Count).Prepend(AcceptorsOutput.Summarise(completed)))
+            foreach (var line in AcceptorsOutput.Warnings(completed.Names.Count).Prepend(completed.Summarise()))
             {
                 environment.Error.WriteLine(line);
             }

@@ -1,12 +1,13 @@
 using System.CommandLine;
 using System.Text.Json.Nodes;
+using Paxos.Administration.Failures;
+using Paxos.Administration.Reporting;
 using Paxos.Backup.Format;
 using Paxos.Backup.Origins;
 using Paxos.Backup.Reading;
 using Paxos.Backup.Storage;
 using Paxos.Cli.Archives;
 using Paxos.Cli.Commands;
-using Paxos.Cli.Failures;
 using Paxos.Operator.Api.Yaml;
 using Paxos.Protocol.Messages;
 using YamlDotNet.RepresentationModel;
@@ -77,7 +78,7 @@ internal sealed class LocalArchive
     private Task<string> CheckArchiveAsync(string url, ParseResult parsed, CommandContext context, CancellationToken cancellationToken)
     {
         var location = ArchiveLocation.Parse(url)
-            ?? throw CommandFailure.Usage($"--archive must be {ArchiveLocation.Forms}. It is '{Output.PrintableText.FromText(url)}'.");
+            ?? throw CommandFailure.Usage($"--archive must be {ArchiveLocation.Forms}. It is '{PrintableText.FromText(url)}'.");
         var access = archiveFiles.ApplyTo(new ArchiveAccess(location), parsed, context.Environment.ReadVariable);
         return ArchiveArguments.RunAsync(
             context,

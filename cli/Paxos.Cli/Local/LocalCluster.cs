@@ -1,8 +1,8 @@
 using System.Diagnostics;
-using Paxos.Cli.Connections;
-using Paxos.Cli.Failures;
+using Paxos.Administration.Connections;
+using Paxos.Administration.Failures;
+using Paxos.Administration.Tls;
 using Paxos.Cli.Streams;
-using Paxos.Cli.Tls;
 
 namespace Paxos.Cli.Local;
 

@@ -1,8 +1,8 @@
 using System.CommandLine;
+using Paxos.Administration.Failures;
+using Paxos.Administration.Security;
 using Paxos.Cli.CommandLine;
 using Paxos.Cli.Commands;
-using Paxos.Cli.Failures;
-using Paxos.Cli.Security;
 
 namespace Paxos.Cli.Local;
 

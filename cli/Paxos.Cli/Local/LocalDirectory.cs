@@ -1,7 +1,7 @@
 using System.Globalization;
-using Paxos.Cli.CommandLine;
-using Paxos.Cli.Failures;
-using Paxos.Cli.Tls;
+using Paxos.Administration.Connections;
+using Paxos.Administration.Failures;
+using Paxos.Administration.Tls;
 
 namespace Paxos.Cli.Local;
 

@@ -1,7 +1,7 @@
 using System.Net.NetworkInformation;
-using Paxos.Cli.CommandLine;
+using Paxos.Administration.Connections;
+using Paxos.Administration.Security;
 using Paxos.Cli.Commands;
-using Paxos.Cli.Security;
 using Paxos.Cli.Streams;
 
 namespace Paxos.Cli.Local;

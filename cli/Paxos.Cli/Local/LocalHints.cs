@@ -1,5 +1,5 @@
+using Paxos.Administration.Reporting;
 using Paxos.Cli.Commands;
-using Paxos.Cli.Output;
 
 namespace Paxos.Cli.Local;
 

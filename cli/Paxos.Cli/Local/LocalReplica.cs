@@ -1,8 +1,8 @@
 using System.CommandLine;
 using System.Text.Json.Nodes;
-using Paxos.Cli.Failures;
+using Paxos.Administration.Failures;
+using Paxos.Administration.Security;
 using Paxos.Cli.Replicas;
-using Paxos.Cli.Security;
 using Paxos.Operator.Api;
 using Paxos.Operator.Api.Yaml;
 

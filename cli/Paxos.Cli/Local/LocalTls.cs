@@ -1,6 +1,6 @@
+using Paxos.Administration.Reporting;
+using Paxos.Administration.Tls;
 using Paxos.Cli.Commands;
-using Paxos.Cli.Output;
-using Paxos.Cli.Tls;
 
 namespace Paxos.Cli.Local;
 

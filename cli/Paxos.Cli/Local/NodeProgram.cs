@@ -1,5 +1,5 @@
 using System.Runtime.InteropServices;
-using Paxos.Cli.Failures;
+using Paxos.Administration.Failures;
 using Paxos.Cli.Streams;
 
 namespace Paxos.Cli.Local;

@@ -1,5 +1,5 @@
+using Paxos.Administration.Failures;
 using Paxos.Cli.Commands;
-using Paxos.Cli.Failures;
 
 namespace Paxos.Cli.Local;
 

@@ -1,6 +1,6 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
-using Paxos.Cli.Failures;
+using Paxos.Administration.Failures;
 using Paxos.Cli.Kubernetes;
 using Paxos.Kubernetes;
 using Paxos.Operator.Api.Reading;

@@ -1,8 +1,8 @@
 using System.CommandLine;
+using Paxos.Administration.Failures;
+using Paxos.Administration.Reporting;
 using Paxos.Cli.Commands;
-using Paxos.Cli.Failures;
 using Paxos.Cli.Kubernetes;
-using Paxos.Cli.Output;
 
 namespace Paxos.Cli.Operator;
 

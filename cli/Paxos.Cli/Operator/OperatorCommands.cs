@@ -1,7 +1,7 @@
 using System.CommandLine;
+using Paxos.Administration.Failures;
 using Paxos.Cli.CommandLine;
 using Paxos.Cli.Commands;
-using Paxos.Cli.Failures;
 using Paxos.Operator.Api.Definition;
 using Paxos.Operator.Api.Reading;
 using Paxos.Operator.Planning.Objects;

@@ -1,10 +1,10 @@
 using System.CommandLine;
 using System.Net;
 using System.Text.Json.Nodes;
+using Paxos.Administration.Failures;
+using Paxos.Administration.Reporting;
 using Paxos.Cli.Commands;
-using Paxos.Cli.Failures;
 using Paxos.Cli.Kubernetes;
-using Paxos.Cli.Output;
 using Paxos.Kubernetes;
 using Paxos.Operator.Api.Reading;
 using Paxos.Operator.Api.Resource;

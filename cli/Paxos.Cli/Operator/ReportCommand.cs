@@ -1,7 +1,7 @@
 using System.CommandLine;
 using System.Text.Json.Nodes;
+using Paxos.Administration.Failures;
 using Paxos.Cli.Commands;
-using Paxos.Cli.Failures;
 using Paxos.Cli.Kubernetes;
 using Paxos.Cli.Streams;
 

@@ -1,8 +1,8 @@
 using System.CommandLine;
 using System.Globalization;
 using System.Text.Json.Nodes;
+using Paxos.Administration.Failures;
 using Paxos.Cli.Commands;
-using Paxos.Cli.Failures;
 using Paxos.Cli.Kubernetes;
 using Paxos.Kubernetes;
 using Paxos.Operator.Api.Nodes;

@@ -1,4 +1,5 @@
 using System.Globalization;
+using Paxos.Administration.Reporting;
 using Paxos.Api.Text;
 using Paxos.Cli.Kubernetes;
 using Paxos.Cli.Output;

@@ -1,5 +1,5 @@
-using Paxos.Cli.Failures;
-using Paxos.Cli.Output;
+using Paxos.Administration.Failures;
+using Paxos.Administration.Reporting;
 
 namespace Paxos.Cli.Replicas;
 

@@ -1,9 +1,8 @@
 using System.CommandLine;
 using System.Text.Json.Nodes;
+using Paxos.Administration.Failures;
+using Paxos.Administration.Reporting;
 using Paxos.Cli.Commands;
-using Paxos.Cli.Failures;
-using Paxos.Cli.Output;
-using Paxos.Cli.Streams;
 using Paxos.Node.Protos;
 
 namespace Paxos.Cli.Replicas;

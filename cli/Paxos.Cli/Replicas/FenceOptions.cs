@@ -1,5 +1,5 @@
 using System.CommandLine;
-using Paxos.Cli.Failures;
+using Paxos.Administration.Failures;
 using Paxos.Node.Protos;
 
 namespace Paxos.Cli.Replicas;

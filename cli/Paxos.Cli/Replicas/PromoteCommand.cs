@@ -1,8 +1,8 @@
 using System.CommandLine;
 using System.Globalization;
+using Paxos.Administration.Failures;
+using Paxos.Administration.Reporting;
 using Paxos.Cli.Commands;
-using Paxos.Cli.Failures;
-using Paxos.Cli.Output;
 using Paxos.Node.Protos;
 using Paxos.Protocol.Store;
 using Stage = Paxos.Node.Protos.ReplicaInfo.Types.Stage;

@@ -1,7 +1,7 @@
 using System.CommandLine;
+using Paxos.Administration.Failures;
 using Paxos.Cli.CommandLine;
 using Paxos.Cli.Commands;
-using Paxos.Cli.Failures;
 using Paxos.Node.Protos;
 using Stage = Paxos.Node.Protos.ReplicaInfo.Types.Stage;
 

@@ -1,10 +1,9 @@
 using System.Diagnostics;
 using Grpc.Core;
+using Paxos.Administration.Connections;
+using Paxos.Administration.Failures;
+using Paxos.Administration.Reporting;
 using Paxos.Cli.Commands;
-using Paxos.Cli.Connections;
-using Paxos.Cli.Failures;
-using Paxos.Cli.Output;
-using Paxos.Cli.Streams;
 using Paxos.Node.Protos;
 
 namespace Paxos.Cli.Replicas;

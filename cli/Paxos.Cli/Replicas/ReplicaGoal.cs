@@ -1,4 +1,4 @@
-using Paxos.Cli.Output;
+using Paxos.Administration.Reporting;
 using Paxos.Node.Protos;
 using Paxos.Protocol.Store;
 using Stage = Paxos.Node.Protos.ReplicaInfo.Types.Stage;

@@ -1,4 +1,5 @@
 using System.Text.Json.Nodes;
+using Paxos.Administration.Reporting;
 using Paxos.Cli.Commands;
 using Paxos.Cli.Output;
 using Paxos.Node.Protos;

@@ -1,5 +1,5 @@
+using Paxos.Administration.Reporting;
 using Paxos.Api.Text;
-using Paxos.Cli.Output;
 using Paxos.Node.Protos;
 using Paxos.Protocol.Store;
 using Stage = Paxos.Node.Protos.ReplicaInfo.Types.Stage;

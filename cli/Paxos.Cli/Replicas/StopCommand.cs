@@ -1,6 +1,6 @@
 using System.Diagnostics;
+using Paxos.Administration.Failures;
 using Paxos.Cli.Commands;
-using Paxos.Cli.Failures;
 
 namespace Paxos.Cli.Replicas;
 

@@ -1,4 +1,4 @@
-using Paxos.Cli.Output;
+using Paxos.Administration.Reporting;
 using Paxos.Node.Protos;
 
 namespace Paxos.Cli.Replicas;

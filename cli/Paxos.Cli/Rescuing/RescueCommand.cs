@@ -1,9 +1,9 @@
 using System.CommandLine;
+using Paxos.Administration.Connections;
+using Paxos.Administration.Failures;
+using Paxos.Administration.Reporting;
 using Paxos.Cli.Commands;
-using Paxos.Cli.Connections;
 using Paxos.Cli.Etcdctl.Snapshots;
-using Paxos.Cli.Failures;
-using Paxos.Cli.Output;
 using Paxos.Node.Protos;
 
 namespace Paxos.Cli.Rescuing;

@@ -1,9 +1,9 @@
 using System.CommandLine;
+using Paxos.Administration.Failures;
 using Paxos.Api.Backups;
 using Paxos.Cli.CommandLine;
 using Paxos.Cli.Commands;
 using Paxos.Cli.Etcdctl.Snapshots;
-using Paxos.Cli.Failures;
 using Paxos.Swarm;
 using Paxos.Swarm.Rollout;
 using Paxos.Swarm.Rollout.Docker;
@@ -87,10 +87,11 @@ internal static class SwarmCommand
             StackFile.Generate(context, path, cluster);
             var access = new StackAccess(cluster.Metadata.Name, await ReadAccessAsync(binder, parsed, folder, cancellationToken), path);
             var options = new DeploymentOptions(parsed.GetValue(allowDowntime)) { Renews = renews };
-            await new StackDeployment(context, cluster, access, options, context.TimeoutOr(DeployTimeout))
+            var result = await new StackDeployment(context.ForRollout(), cluster, access, options, context.TimeoutOr(DeployTimeout))
             {
                 IsDryRun = parsed.GetValue(dryRun),
             }.RunAsync(cancellationToken);
+            await Deploying.PrintAsync(context, result, access, cancellationToken);
         });
     }
 
@@ -130,11 +131,12 @@ internal static class SwarmCommand
             var access = new StackAccess(cluster.Metadata.Name, await ReadAccessAsync(binder, parsed, folder, cancellationToken), path);
             var upload = stream is null ? null : UploadName.Of(stream).ToString();
             var options = new DeploymentOptions(AllowsDowntime: false) { Recovery = source, Snapshot = upload };
-            await new StackDeployment(context, cluster, access, options, context.TimeoutOr(DeployTimeout))
+            var result = await new StackDeployment(context.ForRollout(), cluster, access, options, context.TimeoutOr(DeployTimeout))
             {
                 IsDryRun = !parsed.GetValue(yes),
                 Snapshot = stream,
             }.RunAsync(cancellationToken);
+            await Deploying.PrintAsync(context, result, access, cancellationToken);
             if (!parsed.GetValue(yes))
             {
                 context.WriteWarning("nothing was changed. To recover, add --yes.");
@@ -149,7 +151,7 @@ internal static class SwarmCommand
         var command = new Command("status", "Shows each node's status and the state of its Swarm task.") { name, folder };
         return binder.Bind(command, async (parsed, context, cancellationToken) =>
         {
-            var docker = DockerCli.FromEnvironment(context.Environment);
+            var docker = DockerCli.FromEnvironment(context.Environment.ReadVariable);
             var stack = parsed.GetRequiredValue(name);
             var access = new StackAccess(stack, await ReadAccessAsync(binder, parsed, folder, cancellationToken));
             await new StackStatus(context, docker, stack, access).PrintAsync(cancellationToken);
@@ -176,11 +178,13 @@ internal static class SwarmCommand
         };
         return binder.Bind(command, async (parsed, context, cancellationToken) =>
         {
-            var docker = DockerCli.FromEnvironment(context.Environment);
+            var docker = DockerCli.FromEnvironment(context.Environment.ReadVariable);
             var stack = parsed.GetRequiredValue(name);
             var access = new StackAccess(stack, await ReadAccessAsync(binder, parsed, folder, cancellationToken));
-            var upgrade = new StackUpgrade(context, docker, stack, access, parsed.GetRequiredValue(image));
-            await upgrade.RunAsync(parsed.GetValue(allowDowntime), context.TimeoutOr(UpgradeTimeout), cancellationToken);
+            var target = parsed.GetRequiredValue(image);
+            var changed = await new StackUpgrade(context.ForRollout(), docker, stack, access, target)
+                .RunAsync(parsed.GetValue(allowDowntime), context.TimeoutOr(UpgradeTimeout), cancellationToken);
+            context.Printer.PrintMessage(changed == 0 ? $"Every node already runs {target}." : $"Upgraded {changed} nodes to {target}.");
         });
     }
 
@@ -221,7 +225,7 @@ internal static class SwarmCommand
             return;
         }
 
-        stack = await GeneratedStack.CreateAsync(context, cluster, new(stack.Cluster, new(tlsFolder), file), cancellationToken);
+        stack = await GeneratedStack.CreateAsync(context.ForRollout(), cluster, new(stack.Cluster, new(tlsFolder), file), cancellationToken);
         if (outputFile is null)
         {
             context.Printer.Print(ComposeFile.ToJson(stack), output => output.Write(ComposeFile.ToYaml(stack)));

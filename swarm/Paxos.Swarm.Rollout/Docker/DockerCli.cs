@@ -3,8 +3,7 @@ using System.Diagnostics;
 using System.Globalization;
 using System.Text;
 using System.Text.Json.Nodes;
-using Paxos.Cli.Failures;
-using Paxos.Cli.Streams;
+using Paxos.Administration.Failures;
 
 namespace Paxos.Swarm.Rollout.Docker;
 
@@ -26,8 +25,8 @@ internal sealed class DockerCli(string program)
     /// <summary>This host's id in the swarm, after <see cref="CheckManagerAsync"/>.</summary>
     public string NodeId { get => field ?? throw new InvalidOperationException("The manager was not checked."); private set; }
 
-    public static DockerCli FromEnvironment(CommandEnvironment environment) =>
-        new(environment.ReadVariable(Variable) is { Length: > 0 } path ? path : "docker");
+    public static DockerCli FromEnvironment(Func<string, string?> readVariable) =>
+        new(readVariable(Variable) is { Length: > 0 } path ? path : "docker");
 
     /// <summary>Runs a command and returns its standard output.</summary>
     /// <exception cref="CommandFailure">The program cannot be started, or the command failed.</exception>

@@ -1,6 +1,5 @@
-using Paxos.Cli.Commands;
-using Paxos.Cli.Failures;
-using Paxos.Cli.Streams;
+using Paxos.Administration.Failures;
+using Paxos.Administration.Reporting;
 
 namespace Paxos.Swarm.Rollout.Docker;
 
@@ -8,7 +7,7 @@ namespace Paxos.Swarm.Rollout.Docker;
 /// Resolves an image tag to a digest or ID, so that a node runs the same build after a restart or on another host. A host that has that
 /// build does not contact the registry, so nodes start even when DNS is down.
 /// </summary>
-internal sealed class ImageResolver(CommandContext context, DockerCli docker, SwarmHosts hosts)
+internal sealed class ImageResolver(IReporter reporter, DockerCli docker, SwarmHosts hosts)
 {
     /// <summary>An image has about 30 MB, and a distant registry may be slow.</summary>
     private static readonly TimeSpan PullTimeout = TimeSpan.FromMinutes(5);
@@ -44,7 +43,7 @@ internal sealed class ImageResolver(CommandContext context, DockerCli docker, Sw
             return idAndDigests[0];
         }
 
-        context.WriteWarning(
+        reporter.Warn(
             $"{image} is not from a registry, so each of the {hosts.All.Count} hosts must have it: docker push {image}, "
             + "or copy it to each host with docker save and docker load.");
         return image;
@@ -81,7 +80,7 @@ internal sealed class ImageResolver(CommandContext context, DockerCli docker, Sw
 
     private async Task<IReadOnlyList<string>?> PullAsync(string image, CancellationToken cancellationToken)
     {
-        var progress = new ProgressLine(context.Environment);
+        var progress = reporter.StartProgress();
         progress.Show($"Pulling {image}.");
         try
         {
@@ -89,7 +88,7 @@ internal sealed class ImageResolver(CommandContext context, DockerCli docker, Sw
         }
         catch (CommandFailure failure) when (hosts.All.Count > 1)
         {
-            context.WriteWarning(
+            reporter.Warn(
                 $"{image} is not on this host and cannot be pulled, so each host will run its own image of that name. {failure.Message}");
             return null;
         }

@@ -1,5 +1,5 @@
 using System.Text.Json.Nodes;
-using Paxos.Cli.Failures;
+using Paxos.Administration.Failures;
 using Paxos.Operator.Api;
 using Paxos.Operator.Api.Nodes;
 

@@ -1,6 +1,6 @@
 using System.Diagnostics;
-using Paxos.Cli.Failures;
-using Paxos.Cli.Streams;
+using Paxos.Administration.Connections;
+using Paxos.Administration.Failures;
 using Paxos.Operator.Api.Nodes;
 
 namespace Paxos.Swarm.Rollout.Docker;

@@ -1,5 +1,5 @@
-using Paxos.Cli.Failures;
-using Paxos.Cli.Reconfiguring;
+using Paxos.Administration.Failures;
+using Paxos.Administration.Reconfiguring;
 using Paxos.Node.Protos;
 using Paxos.Operator.Api.Nodes;
 

@@ -1,5 +1,5 @@
 using System.Globalization;
-using Paxos.Cli.Tls;
+using Paxos.Administration.Tls;
 using Paxos.Operator.Api;
 using Paxos.Operator.Api.Certificates;
 using Paxos.Swarm.Rollout.Docker;

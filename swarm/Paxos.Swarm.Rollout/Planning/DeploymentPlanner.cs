@@ -1,4 +1,4 @@
-using Paxos.Cli.Failures;
+using Paxos.Administration.Failures;
 using Paxos.Operator.Api.Nodes;
 using Paxos.Operator.Api.Reading;
 using Paxos.Operator.Api.Resource;

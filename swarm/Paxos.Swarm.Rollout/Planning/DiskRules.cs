@@ -1,4 +1,4 @@
-using Paxos.Cli.Failures;
+using Paxos.Administration.Failures;
 using Paxos.Operator.Api.Nodes;
 
 namespace Paxos.Swarm.Rollout.Planning;

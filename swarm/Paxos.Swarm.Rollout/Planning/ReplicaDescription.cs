@@ -1,5 +1,5 @@
+using Paxos.Administration.Reporting;
 using Paxos.Api.Status;
-using Paxos.Cli.Output;
 using Paxos.Node.Protos;
 using Paxos.Operator.Api.Nodes;
 

@@ -1,6 +1,5 @@
-using Paxos.Cli.Commands;
-using Paxos.Cli.Failures;
-using Paxos.Cli.Output;
+using Paxos.Administration.Failures;
+using Paxos.Administration.Reporting;
 using Paxos.Operator.Api.Nodes;
 using Paxos.Swarm.Rollout.Docker;
 
@@ -18,14 +17,14 @@ internal static class TlsRules
     /// <param name="last">Where the folder was at the last deployment.</param>
     public static CommandFailure DescribeMissingFolder(string stack, string root, string resource, string? last)
     {
-        var (program, folder) = (ShellCommands.Program, ShellWord.Quote(root));
+        var folder = ShellWord.Quote(root);
         var whereabouts = last is null || last == root ? "" : $" It was last deployed from '{PrintableText.FromText(last)}'.";
         return CommandFailure.Rejected($"""
             The stack '{stack}' has TLS, and its certificates are not in '{root}'.{whereabouts} Nothing was changed.
             Name their folder with --tls-folder, or copy it there. If it is lost, make a new one. The data stays, all nodes restart at once,
             and applications need the new CA and passwords:
-              {program} tls create {folder} --cluster-name {stack}
-              {program} swarm deploy -f {(resource == "-" ? "FILE" : ShellWord.Quote(resource))} --tls-folder {folder} --allow-downtime
+              paxosctl tls create {folder} --cluster-name {stack}
+              paxosctl swarm deploy -f {(resource == "-" ? "FILE" : ShellWord.Quote(resource))} --tls-folder {folder} --allow-downtime
             """);
     }
 

@@ -1,5 +1,5 @@
 using Grpc.Net.Client;
-using Paxos.Cli.Connections;
+using Paxos.Administration.Connections;
 
 namespace Paxos.Bench.Overload;
 

@@ -1,7 +1,7 @@
 using System.Diagnostics;
+using Paxos.Administration.Connections;
 using Paxos.Bench.Rounds;
 using Paxos.Bench.Systems;
-using Paxos.Cli.CommandLine;
 using Paxos.Processes;
 
 namespace Paxos.Bench.Overload;

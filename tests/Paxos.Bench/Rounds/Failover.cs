@@ -1,9 +1,8 @@
 using System.Diagnostics;
 using Google.Protobuf;
 using Grpc.Core;
+using Paxos.Administration.Connections;
 using Paxos.Bench.Systems;
-using Paxos.Cli.CommandLine;
-using Paxos.Cli.Connections;
 using Paxos.Node.Protos.Etcd;
 
 namespace Paxos.Bench.Rounds;

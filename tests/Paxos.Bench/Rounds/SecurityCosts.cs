@@ -1,9 +1,9 @@
 using Google.Protobuf;
 using Grpc.Core;
+using Paxos.Administration.Security;
 using Paxos.Bench.Systems;
 using Paxos.Cli.Bench;
 using Paxos.Cli.Commands;
-using Paxos.Cli.Security;
 using Paxos.Node.Protos.Etcd;
 
 namespace Paxos.Bench.Rounds;

@@ -1,7 +1,7 @@
 using System.Diagnostics;
 using Google.Protobuf;
+using Paxos.Administration.Connections;
 using Paxos.Bench.Systems;
-using Paxos.Cli.Connections;
 using Paxos.Node.Protos.Etcd;
 
 namespace Paxos.Bench.Stalling;

@@ -1,4 +1,4 @@
-using Paxos.Cli.CommandLine;
+using Paxos.Administration.Connections;
 
 namespace Paxos.Bench.Systems;
 

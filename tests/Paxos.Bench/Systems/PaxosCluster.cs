@@ -1,8 +1,8 @@
+using Paxos.Administration.Connections;
+using Paxos.Administration.Security;
+using Paxos.Administration.Tls;
 using Paxos.Bench.Distance;
-using Paxos.Cli.CommandLine;
 using Paxos.Cli.Local;
-using Paxos.Cli.Security;
-using Paxos.Cli.Tls;
 using Paxos.Processes;
 using Paxos.Processes.Slowness;
 

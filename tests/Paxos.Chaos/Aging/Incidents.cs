@@ -1,5 +1,5 @@
 using System.Diagnostics;
-using Paxos.Cli.Tls;
+using Paxos.Administration.Tls;
 using Paxos.Node.Protos.Etcd;
 using Paxos.Processes;
 

@@ -1,7 +1,8 @@
 using System.CommandLine;
+using Paxos.Administration.Connections;
+using Paxos.Administration.Security;
 using Paxos.Cli.CommandLine;
 using Paxos.Cli.Commands;
-using Paxos.Cli.Security;
 using Paxos.Cli.Streams;
 
 namespace Paxos.Etcd.Tests.Commands;

@@ -1,8 +1,7 @@
+using Paxos.Administration.Connections;
+using Paxos.Administration.Tls;
 using Paxos.Cli;
-using Paxos.Cli.CommandLine;
-using Paxos.Cli.Connections;
 using Paxos.Cli.Streams;
-using Paxos.Cli.Tls;
 
 namespace Paxos.Etcd.Tests.Commands;
 

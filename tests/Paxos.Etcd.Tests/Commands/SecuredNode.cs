@@ -1,6 +1,6 @@
+using Paxos.Administration.Tls;
 using Paxos.Cli.Local;
 using Paxos.Cli.Streams;
-using Paxos.Cli.Tls;
 using Paxos.Etcd.Tests.Servers;
 using Paxos.Processes;
 

@@ -1,6 +1,6 @@
 using System.Runtime.Versioning;
 using Microsoft.Extensions.Time.Testing;
-using Paxos.Cli.Tls;
+using Paxos.Administration.Tls;
 using Paxos.Etcd.Tests.Transcripts;
 
 namespace Paxos.Etcd.Tests.Commands;

@@ -1,7 +1,6 @@
 using System.Text;
-using Paxos.Cli.CommandLine;
-using Paxos.Cli.Connections;
-using Paxos.Cli.Security;
+using Paxos.Administration.Connections;
+using Paxos.Administration.Security;
 using Paxos.Operator.Api.Certificates;
 
 namespace Paxos.Etcd.Tests.Commands;

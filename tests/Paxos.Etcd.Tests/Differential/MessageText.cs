@@ -2,7 +2,7 @@ using System.Collections;
 using System.Globalization;
 using Google.Protobuf;
 using Google.Protobuf.Reflection;
-using Paxos.Cli.Output;
+using Paxos.Administration.Reporting;
 
 namespace Paxos.Etcd.Tests.Differential;
 

@@ -1,7 +1,7 @@
 using System.Diagnostics;
 using System.Text.Json.Nodes;
+using Paxos.Administration.Failures;
 using Paxos.Backup.Format;
-using Paxos.Cli.Failures;
 using Paxos.Etcd.Tests.Replicas;
 using Paxos.Node.Tests.Archiving;
 using Paxos.Protocol.Store;

@@ -1,4 +1,4 @@
-using Paxos.Cli.Tls;
+using Paxos.Administration.Tls;
 using Paxos.Etcd.Tests.Servers;
 using Paxos.Node.Protos.Etcd;
 using Paxos.Processes;

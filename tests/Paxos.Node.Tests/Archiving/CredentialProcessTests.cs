@@ -1,6 +1,6 @@
 using Grpc.Core;
 using Grpc.Net.Client;
-using Paxos.Cli.Security;
+using Paxos.Administration.Security;
 using Paxos.Node.Protos;
 using Paxos.Node.Tests.Cli;
 using Paxos.Node.Tests.Disk;

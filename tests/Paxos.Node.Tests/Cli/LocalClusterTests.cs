@@ -3,7 +3,7 @@ using System.Globalization;
 using System.IO.Pipes;
 using System.Runtime.Versioning;
 using System.Text;
-using Paxos.Cli.Failures;
+using Paxos.Administration.Failures;
 using Paxos.Cli.Local;
 using Paxos.Cli.Streams;
 

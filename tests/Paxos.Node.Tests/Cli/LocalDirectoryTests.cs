@@ -1,4 +1,4 @@
-using Paxos.Cli.Failures;
+using Paxos.Administration.Failures;
 using Paxos.Cli.Local;
 
 namespace Paxos.Node.Tests.Cli;

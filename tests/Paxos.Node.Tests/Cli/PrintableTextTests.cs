@@ -1,5 +1,5 @@
 using System.Text;
-using Paxos.Cli.Output;
+using Paxos.Administration.Reporting;
 
 namespace Paxos.Node.Tests.Cli;
 

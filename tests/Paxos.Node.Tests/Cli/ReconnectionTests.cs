@@ -1,9 +1,8 @@
 using System.Net;
 using System.Net.Sockets;
 using Google.Protobuf;
-using Paxos.Cli.CommandLine;
-using Paxos.Cli.Connections;
-using Paxos.Cli.Security;
+using Paxos.Administration.Connections;
+using Paxos.Administration.Security;
 
 namespace Paxos.Node.Tests.Cli;
 

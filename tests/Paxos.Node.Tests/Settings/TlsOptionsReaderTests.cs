@@ -1,4 +1,4 @@
-using Paxos.Cli.Tls;
+using Paxos.Administration.Tls;
 using Paxos.Node.Settings;
 using Paxos.Node.Tests.Disk;
 

@@ -2,7 +2,7 @@ using System.Text;
 using System.Text.Json.Nodes;
 using Google.Protobuf;
 using Grpc.Core;
-using Paxos.Cli.Security;
+using Paxos.Administration.Security;
 using Paxos.Node.Protos.Etcd;
 using Paxos.Processes;
 

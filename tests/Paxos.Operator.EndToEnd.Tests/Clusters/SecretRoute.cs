@@ -1,8 +1,8 @@
 using System.Collections.Concurrent;
 using Grpc.Core;
 using Grpc.Core.Interceptors;
-using Paxos.Cli.Connections;
-using Paxos.Cli.Security;
+using Paxos.Administration.Connections;
+using Paxos.Administration.Security;
 using Paxos.Node.Protos.Etcd;
 using Paxos.Processes;
 using Paxos.Processes.Load;

@@ -1,6 +1,6 @@
 using System.Collections.Concurrent;
 using Grpc.Core;
-using Paxos.Cli.Security;
+using Paxos.Administration.Security;
 using Paxos.Processes;
 using Paxos.Processes.Load;
 

@@ -1,4 +1,4 @@
-using Paxos.Cli.Security;
+using Paxos.Administration.Security;
 using Paxos.Processes.Load;
 
 namespace Paxos.Operator.EndToEnd.Tests.Clusters;

@@ -1,9 +1,9 @@
 using System.Runtime.InteropServices;
 using Google.Protobuf;
+using Paxos.Administration.Failures;
 using Paxos.Api.Backups;
 using Paxos.Backup.Etcd;
 using Paxos.Cli.Etcdctl.Snapshots;
-using Paxos.Cli.Failures;
 using Paxos.Node.Protos;
 using Paxos.Parsers.Tests.Inputs;
 using KeyValue = Paxos.Node.Protos.Etcd.KeyValue;

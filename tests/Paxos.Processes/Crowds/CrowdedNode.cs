@@ -2,7 +2,7 @@ using System.Net;
 using Google.Protobuf;
 using Grpc.Core;
 using Grpc.Net.Client;
-using Paxos.Cli.Security;
+using Paxos.Administration.Security;
 using Paxos.Node.Protos.Etcd;
 
 namespace Paxos.Processes.Crowds;

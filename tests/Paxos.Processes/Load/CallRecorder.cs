@@ -2,7 +2,7 @@ using System.Collections.Concurrent;
 using System.Diagnostics;
 using System.Net.Sockets;
 using Grpc.Core;
-using Paxos.Cli.Failures;
+using Paxos.Administration.Failures;
 using Paxos.Linearizability;
 using Paxos.Linearizability.Etcd;
 using Paxos.Linearizability.Models;

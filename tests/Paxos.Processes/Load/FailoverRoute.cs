@@ -1,8 +1,7 @@
 using System.Collections.Concurrent;
 using Grpc.Core;
-using Paxos.Cli.CommandLine;
-using Paxos.Cli.Connections;
-using Paxos.Cli.Security;
+using Paxos.Administration.Connections;
+using Paxos.Administration.Security;
 
 namespace Paxos.Processes.Load;
 

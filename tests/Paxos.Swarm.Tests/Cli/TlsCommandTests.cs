@@ -1,7 +1,7 @@
 using System.Runtime.Versioning;
 using System.Text.Json.Nodes;
-using Paxos.Cli.Connections;
-using Paxos.Cli.Tls;
+using Paxos.Administration.Connections;
+using Paxos.Administration.Tls;
 using Paxos.Operator.Api.Resource;
 using Paxos.Swarm.Rollout.Planning;
 

@@ -1,10 +1,11 @@
 using System.CommandLine;
 using System.Globalization;
 using Google.Protobuf;
+using Paxos.Administration.Connections;
+using Paxos.Administration.Failures;
 using Paxos.Api.Network;
 using Paxos.Cli.CommandLine;
 using Paxos.Cli.Commands;
-using Paxos.Cli.Failures;
 using Paxos.Cli.Output;
 
 namespace Paxos.Cli.Etcdctl.Checks;

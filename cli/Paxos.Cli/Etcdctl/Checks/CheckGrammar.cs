@@ -1,9 +1,10 @@
 using System.CommandLine;
 using Google.Protobuf;
+using Paxos.Administration.Connections;
+using Paxos.Administration.Failures;
 using Paxos.Cli.Bench;
 using Paxos.Cli.CommandLine;
 using Paxos.Cli.Commands;
-using Paxos.Cli.Connections;
 using Paxos.Cli.Etcdctl.Endpoints;
 using Paxos.Cli.Failures;
 using Paxos.Cli.Output;

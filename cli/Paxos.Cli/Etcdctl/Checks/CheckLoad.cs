@@ -1,7 +1,7 @@
 using Google.Protobuf;
 using Grpc.Core;
+using Paxos.Administration.Connections;
 using Paxos.Cli.Bench;
-using Paxos.Cli.CommandLine;
 using Paxos.Cli.Commands;
 using Paxos.Cli.Connections;
 using Paxos.Node.Protos.Etcd;

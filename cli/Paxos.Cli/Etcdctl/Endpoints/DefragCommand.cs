@@ -1,8 +1,9 @@
 using System.CommandLine;
 using System.Diagnostics;
+using Paxos.Administration.Connections;
+using Paxos.Administration.Failures;
 using Paxos.Cli.CommandLine;
 using Paxos.Cli.Commands;
-using Paxos.Cli.Failures;
 using Paxos.Cli.Output;
 
 namespace Paxos.Cli.Etcdctl.Endpoints;

@@ -1,4 +1,5 @@
 using System.CommandLine;
+using Paxos.Administration.Connections;
 using Paxos.Cli.CommandLine;
 using Paxos.Cli.Commands;
 

@@ -1,7 +1,8 @@
 using Google.Protobuf;
+using Paxos.Administration.Connections;
+using Paxos.Administration.Failures;
 using Paxos.Cli.CommandLine;
 using Paxos.Cli.Commands;
-using Paxos.Cli.Connections;
 using Paxos.Cli.Etcdctl.Watching;
 using Paxos.Cli.Failures;
 using Paxos.Cli.Output;

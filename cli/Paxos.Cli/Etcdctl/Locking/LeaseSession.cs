@@ -1,8 +1,8 @@
 using System.Diagnostics;
 using Grpc.Core;
+using Paxos.Administration.Connections;
+using Paxos.Administration.Failures;
 using Paxos.Cli.Commands;
-using Paxos.Cli.Connections;
-using Paxos.Cli.Failures;
 using Paxos.Node.Protos.Etcd;
 
 namespace Paxos.Cli.Etcdctl.Locking;

@@ -1,10 +1,11 @@
 using System.CommandLine;
 using Google.Protobuf;
+using Paxos.Administration.Failures;
+using Paxos.Administration.Reporting;
 using Paxos.Api.Backups;
 using Paxos.Cli.Commands;
 using Paxos.Cli.Failures;
 using Paxos.Cli.Output;
-using Paxos.Cli.Streams;
 
 namespace Paxos.Cli.Etcdctl.Snapshots;
 

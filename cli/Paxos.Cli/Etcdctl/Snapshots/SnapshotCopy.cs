@@ -1,10 +1,10 @@
 using System.CommandLine;
+using Paxos.Administration.Reporting;
 using Paxos.Api.Backups;
 using Paxos.Backup.Etcd;
 using Paxos.Backup.Reading;
 using Paxos.Cli.Archives;
 using Paxos.Cli.Commands;
-using Paxos.Cli.Output;
 using Paxos.Node.Protos;
 
 namespace Paxos.Cli.Etcdctl.Snapshots;

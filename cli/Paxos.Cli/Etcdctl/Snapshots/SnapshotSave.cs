@@ -1,14 +1,14 @@
 using System.CommandLine;
 using System.Security.Cryptography;
 using Grpc.Core;
+using Paxos.Administration.Connections;
+using Paxos.Administration.Reporting;
 using Paxos.Api.Backups;
 using Paxos.Api.Files;
 using Paxos.Cli.CommandLine;
 using Paxos.Cli.Commands;
-using Paxos.Cli.Connections;
 using Paxos.Cli.Failures;
 using Paxos.Cli.Output;
-using Paxos.Cli.Streams;
 using Paxos.Node.Protos.Etcd;
 
 namespace Paxos.Cli.Etcdctl.Snapshots;

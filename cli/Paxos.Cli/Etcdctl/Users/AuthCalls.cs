@@ -1,9 +1,9 @@
 using System.CommandLine;
 using Google.Protobuf;
 using Grpc.Core;
+using Paxos.Administration.Connections;
 using Paxos.Cli.CommandLine;
 using Paxos.Cli.Commands;
-using Paxos.Cli.Connections;
 using Paxos.Cli.Failures;
 using Paxos.Cli.Output;
 using Paxos.Node.Protos.Etcd;

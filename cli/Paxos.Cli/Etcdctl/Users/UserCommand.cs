@@ -1,7 +1,7 @@
 using System.CommandLine;
+using Paxos.Administration.Connections;
 using Paxos.Cli.CommandLine;
 using Paxos.Cli.Commands;
-using Paxos.Cli.Connections;
 using Paxos.Cli.Failures;
 using Paxos.Cli.Streams;
 using Paxos.Node.Protos.Etcd;

@@ -1,9 +1,9 @@
 using System.Diagnostics;
 using Grpc.Core;
+using Paxos.Administration.Connections;
+using Paxos.Administration.Failures;
 using Paxos.Api.Network;
 using Paxos.Cli.Commands;
-using Paxos.Cli.Connections;
-using Paxos.Cli.Failures;
 using Paxos.Node.Protos.Etcd;
 
 namespace Paxos.Cli.Etcdctl.Watching;

@@ -1,4 +1,4 @@
-using Paxos.Cli.Tls;
+using Paxos.Administration.Tls;
 using Paxos.Node.Tests.Processes;
 using Paxos.Processes;
 using Paxos.Processes.Load;

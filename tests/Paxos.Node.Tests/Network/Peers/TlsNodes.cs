@@ -1,6 +1,6 @@
 using Grpc.Net.Client;
-using Paxos.Cli.Security;
-using Paxos.Cli.Tls;
+using Paxos.Administration.Security;
+using Paxos.Administration.Tls;
 using Paxos.Operator.Api.Certificates;
 using Paxos.Processes;
 
