@@ -8,18 +8,21 @@ public sealed class ServiceComparisonTests
 {
     /// <summary>The fields that differ in version 0.1.0.</summary>
     private static readonly string[] Since =
-        ["Healthcheck.Interval", "LogDriver.Name", "LogDriver.Options.max-file", "LogDriver.Options.max-size"];
+    [
+        "PAXOS_AUTO_COMPACTION_MODE", "PAXOS_AUTO_COMPACTION_RETENTION", "PAXOS_QUOTA_COMPACTION", "Healthcheck.Interval",
+        "LogDriver.Name", "LogDriver.Options.max-file", "LogDriver.Options.max-size",
+    ];
 
     private readonly StackPlan stack = StackGenerator.Generate(Documented());
 
     [Theory]
     [InlineData(0, "acceptor1")]
-    [InlineData(1, "client1")]
-    public void What_an_engine_keeps_of_a_stack_is_what_the_stack_says(int index, string node)
+    [InlineData(1, "client1", "PAXOS_ADVERTISE_CLIENT_URLS", "Networks.0.Aliases")]
+    public void What_an_engine_keeps_of_a_stack_is_what_the_stack_says(int index, string node, params string[] more)
     {
         var differences = Compare(node, Running(index));
 
-        Assert.Equal(Since, differences.Select(difference => difference.Field));
+        Assert.Equal(Since.Concat(more).Order(), differences.Select(difference => difference.Field).Order());
         Assert.All(differences, difference => Assert.True(difference.Restarts));
     }
 
@@ -77,5 +80,6 @@ public sealed class ServiceComparisonTests
         ServiceComparison.Compare(stack.Services.Single(service => service.Name == node), running);
 
     private static JsonNode Running(int index) => JsonNode.Parse(
-        File.ReadAllText(Path.Combine(Repository.Root, "tests", "Paxos.Swarm.Tests", "Engine", "released.json")))![index]!;
+        File.ReadAllText(Path.Combine(Repository.Root, "tests", "Paxos.Swarm.Tests", "Engine", "released.json"))
+            .Replace("0.1.0", "0.8.0", StringComparison.Ordinal))![index]!;
 }

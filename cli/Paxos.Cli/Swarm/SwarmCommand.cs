@@ -225,7 +225,8 @@ internal static class SwarmCommand
             return;
         }
 
-        stack = await GeneratedStack.CreateAsync(context.ForRollout(), cluster, new(stack.Cluster, new(tlsFolder), file), cancellationToken);
+        var access = new StackAccess(stack.Cluster, new(tlsFolder), file);
+        stack = await GeneratedStack.CreateAsync(context.ForRollout(), cluster, access, cancellationToken);
         if (outputFile is null)
         {
             context.Printer.Print(ComposeFile.ToJson(stack), output => output.Write(ComposeFile.ToYaml(stack)));

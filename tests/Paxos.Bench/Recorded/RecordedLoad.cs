@@ -1,6 +1,6 @@
 using System.Runtime.InteropServices;
-using Paxos.Cli.Failures;
-using Paxos.Cli.Security;
+using Paxos.Administration.Failures;
+using Paxos.Administration.Security;
 using Paxos.Processes.Load;
 using Paxos.Protocol.Store;
 using Paxos.Testing.Store;

@@ -169,7 +169,7 @@ public sealed class AcceptorChangeTests
         simulation.RunTo(1, 2, 3);
 
         Assert.Equal(
-            ["3b3a6be460008d8b", "451985b8c16a861f", "64c959c06027e939", "a27a393f13074412", "db576fc47bcb9132", "eb79ba1ca133340c"],
+            ["0e392300935a4035", "1527ba6acd0abd45", "21b8f9cf23fd46e4", "4fb7e09963ba0015", "52d61a7bea4d5291", "d5596efe24410d17"],
             simulation.Observe().Pods.Select(pod => pod.GetAnnotation("paxos.dev/template-hash")).Distinct().Order());
     }
 

@@ -167,7 +167,10 @@ public sealed class NodeDisruptionTests
 
     private static SimulatedCluster WithLostAcceptor(int acceptors, string lost)
     {
-        var simulation = SimulatedClusters.Settled(spec => spec with { Acceptors = spec.Acceptors with { Replicas = acceptors } });
+        var simulation = SimulatedClusters.Settled(spec => spec with
+        {
+            Acceptors = spec.Acceptors with { Replicas = acceptors, OnDataLoss = new() { Policy = DataLossPolicy.Wait } },
+        });
         simulation.Remove<V1PersistentVolumeClaim>($"paxos-{lost}-g1");
         simulation.Set(lost, PodState.NoHost);
         simulation.Now += TimeSpan.FromSeconds(30);

@@ -86,7 +86,7 @@ public sealed class RandomChangeTests
                 simulation.AskToMove(pod.Claim!);
                 break;
             case 3:
-                simulation.Edit(spec => spec with { Version = $"0.6.{random.Next(3)}" });
+                simulation.Edit(spec => spec with { Version = $"0.8.{random.Next(3)}" });
                 break;
             case 4 when hasSpare:
                 simulation.LoseClaim(pod.Node);

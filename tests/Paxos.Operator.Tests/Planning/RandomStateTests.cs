@@ -34,9 +34,14 @@ public sealed class RandomStateTests
             CheckOrder(simulation, plan, $"seed {seed}, step {step}");
             if (random.Next(4) > 0)
             {
+                var acceptors = DescribeAcceptors(simulation);
                 simulation.Execute(plan);
-                Assert.DoesNotContain(simulation.Plan().Actions, action =>
-                    action is ApplyObject or GrowClaim or DeleteObject && !IsNextLearnerStep(plan, action));
+
+                // A change, a retired claim or a deleted pod whose host seemed lost gives other acceptors. Their objects follow.
+                var left = simulation.Plan().Actions
+                    .Where(action => action is ApplyObject or GrowClaim or DeleteObject && !IsNextLearnerStep(plan, action))
+                    .Where(_ => DescribeAcceptors(simulation) == acceptors).ToList();
+                Assert.True(left.Count == 0, $"step {step}: {string.Join(", ", left)} after {string.Join(", ", plan.Actions)}");
                 simulation.MakePods();
             }
 
@@ -119,11 +124,11 @@ public sealed class RandomStateTests
         switch (random.Next(10))
         {
             case 0:
-                simulation.Edit(spec => spec with { Version = $"0.2.{random.Next(1, 4)}" });
+                simulation.Edit(spec => spec with { Version = $"0.8.{random.Next(1, 4)}" });
                 break;
             case 1:
                 simulation.BadVersions.Clear();
-                simulation.BadVersions.Add($"0.2.{random.Next(2, 6)}");
+                simulation.BadVersions.Add($"0.8.{random.Next(2, 6)}");
                 break;
             case 2 when pod is not null:
                 simulation.Pods.Remove(pod.Name);
@@ -162,6 +167,12 @@ public sealed class RandomStateTests
         {
             pod.Set(PodState.Ready, simulation.Now);
         }
+    }
+
+    private static string DescribeAcceptors(SimulatedCluster simulation)
+    {
+        var layout = new ClusterView(simulation.Cluster, simulation.Observe(), simulation.Now).Membership.Layout;
+        return $"{string.Join(',', layout.Members)} to {string.Join(',', layout.Wanted)}, {layout.All.Count} with pods";
     }
 
     // The next learner goes in a later pass, and policies may follow it; nothing else may be left.

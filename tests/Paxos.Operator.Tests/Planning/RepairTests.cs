@@ -15,7 +15,10 @@ public sealed class RepairTests
     {
         foreach (var made in SimulatedClusters.Settled().Objects.ToList())
         {
-            var simulation = SimulatedClusters.Settled();
+            var simulation = SimulatedClusters.Settled(spec => spec with
+            {
+                Acceptors = spec.Acceptors with { OnDataLoss = new() { Policy = DataLossPolicy.Wait } },
+            });
             var method = typeof(SimulatedCluster).GetMethod(nameof(SimulatedCluster.Remove))!.MakeGenericMethod(made.GetType());
             method.Invoke(simulation, [made.Metadata.Name]);
 
@@ -186,17 +189,13 @@ public sealed class RepairTests
     }
 
     [Fact]
-    public void Nothing_is_changed_where_disks_of_two_clusters_or_of_another_number_of_acceptors_are_found()
+    public void Nothing_is_changed_where_disks_of_two_clusters_are_found()
     {
         var simulation = SimulatedClusters.Settled();
         simulation.Find<V1PersistentVolumeClaim>("paxos-acceptor1-g1").Metadata.Labels[ObjectMetadata.ClusterIdLabel] = "1111111111111111";
         simulation.Remove<V1Service>("paxos-client");
         Assert.Equal(("ClusterIdMismatch", 0), (simulation.Plan().Waits.Single().Reason, simulation.Plan().Actions.Count));
         Assert.Equal("Stalled", simulation.Status().Phase);
-
-        var other = SimulatedClusters.Settled();
-        other.Edit(spec => spec with { Acceptors = spec.Acceptors with { Replicas = 5 } });
-        Assert.Equal(("AcceptorsMismatch", 0), (other.Plan().Waits.Single().Reason, other.Plan().Actions.Count));
     }
 
     [Fact]

@@ -30,6 +30,7 @@ public sealed class RollingUpdateTests
         simulation.MakePods();
         simulation.PlanAndReport();
         simulation.IsFormed = true;
+        simulation.Acceptors.Form();
         simulation.Set("acceptor1", PodState.Ready);
 
         var forming = simulation.Status();

@@ -113,8 +113,8 @@ public sealed class AcceptorChangeTests : IAsyncLifetime, IDisposable
         var outcome = await RunAsync(
             "127.0.0.1", $"{client.Port}", "swarm", "scale", "acceptors=5", "-f", docker.WriteResource(client.Port, Unpublished));
 
-        Assert.Equal((1, 0), (outcome.ExitCode, docker.Deployments.Count));
-        Assert.Contains("set spec.publish.clientFrom and deploy", outcome.Error, StringComparison.Ordinal);
+        Assert.Equal((3, 0), (outcome.ExitCode, docker.Deployments.Count));
+        Assert.Contains("no node of the stack runs on this host", outcome.Error, StringComparison.Ordinal);
 
         static ClusterSpec Unpublished(ClusterSpec spec) => spec with { Publish = new PublishSpec() };
     }

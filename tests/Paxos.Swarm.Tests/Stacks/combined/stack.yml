@@ -39,8 +39,11 @@ services:
       PAXOS_BEGIN_KEY_FILE: "/run/secrets/archive-key-file"
       PAXOS_REPLICA_OF: "https://etcd1:2379"
       PAXOS_REPLICA_CA_FILE: "/run/secrets/replica-ca-file"
+      PAXOS_ADVERTISE_CLIENT_URLS: "http://orders-acceptor1:6001"
     networks:
-    - nodes
+      nodes:
+        aliases:
+        - orders-acceptor1
     ports:
     - target: 8000
       published: 8001
@@ -154,8 +157,11 @@ services:
       PAXOS_BEGIN_KEY_FILE: "/run/secrets/archive-key-file"
       PAXOS_REPLICA_OF: "https://etcd1:2379"
       PAXOS_REPLICA_CA_FILE: "/run/secrets/replica-ca-file"
+      PAXOS_ADVERTISE_CLIENT_URLS: "http://orders-acceptor2:6001"
     networks:
-    - nodes
+      nodes:
+        aliases:
+        - orders-acceptor2
     ports:
     - target: 8000
       published: 8002
@@ -269,8 +275,11 @@ services:
       PAXOS_BEGIN_KEY_FILE: "/run/secrets/archive-key-file"
       PAXOS_REPLICA_OF: "https://etcd1:2379"
       PAXOS_REPLICA_CA_FILE: "/run/secrets/replica-ca-file"
+      PAXOS_ADVERTISE_CLIENT_URLS: "http://orders-acceptor3:6001"
     networks:
-    - nodes
+      nodes:
+        aliases:
+        - orders-acceptor3
     ports:
     - target: 8000
       published: 8003
