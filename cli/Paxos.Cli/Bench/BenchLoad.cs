@@ -1,7 +1,6 @@
 using Google.Protobuf;
-using Paxos.Cli.CommandLine;
-using Paxos.Cli.Connections;
-using Paxos.Cli.Failures;
+using Paxos.Administration.Connections;
+using Paxos.Administration.Failures;
 using Paxos.Cli.Streams;
 using Paxos.Node.Protos.Etcd;
 

@@ -1,8 +1,8 @@
 using System.Text.Json.Nodes;
 using Google.Protobuf;
-using Paxos.Cli.CommandLine;
+using Paxos.Administration.Connections;
+using Paxos.Administration.Failures;
 using Paxos.Cli.Commands;
-using Paxos.Cli.Failures;
 using Paxos.Cli.Output;
 using Paxos.Node.Protos.Etcd;
 

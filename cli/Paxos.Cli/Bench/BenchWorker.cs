@@ -1,7 +1,7 @@
 using Google.Protobuf;
 using Grpc.Core;
+using Paxos.Administration.Connections;
 using Paxos.Api.Network;
-using Paxos.Cli.Connections;
 using Paxos.Node.Protos.Etcd;
 
 namespace Paxos.Cli.Bench;

@@ -1,7 +1,7 @@
 using System.Collections.Concurrent;
 using System.Diagnostics;
 using Grpc.Core;
-using Paxos.Cli.Connections;
+using Paxos.Administration.Connections;
 using Paxos.Cli.Streams;
 
 namespace Paxos.Cli.Bench;

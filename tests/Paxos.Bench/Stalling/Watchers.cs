@@ -1,6 +1,5 @@
 using Grpc.Core;
-using Paxos.Cli.CommandLine;
-using Paxos.Cli.Connections;
+using Paxos.Administration.Connections;
 using Paxos.Node.Protos.Etcd;
 
 namespace Paxos.Bench.Stalling;

@@ -3,7 +3,6 @@ using Grpc.Core;
 using Paxos.Administration.Connections;
 using Paxos.Cli.Bench;
 using Paxos.Cli.Commands;
-using Paxos.Cli.Connections;
 using Paxos.Node.Protos.Etcd;
 
 namespace Paxos.Cli.Etcdctl.Checks;
