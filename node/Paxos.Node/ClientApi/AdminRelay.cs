@@ -36,7 +36,7 @@ internal sealed class AdminRelay(INodeStatusSource status, AddressBook addresses
     {
         if (name == status.Current.Name)
         {
-            return NodeJson.Serialize(status.Current);
+            return status.Current.ToJson();
         }
 
         var response = await CallAsync(

@@ -1,4 +1,5 @@
 using Grpc.Core;
+using Paxos.Api.Status;
 using Paxos.Node.Network.Peers;
 using Paxos.Node.Protos;
 using Paxos.Node.Settings;
@@ -29,7 +30,7 @@ internal sealed class ClientNodeService(INodeStatusSource status, ResponseLog re
             ClusterId = current.ClusterId,
             Version = current.Version,
             Reason = current.Ready ? string.Empty : current.Reason,
-            Service = ToWire(current.Service),
+            Service = ToWire(current.Assessment.Cluster),
         });
     }
 
@@ -40,7 +41,7 @@ internal sealed class ClientNodeService(INodeStatusSource status, ResponseLog re
         return Task.FromResult(new NodesResponse
         {
             ClusterVersion = current.ClusterVersion ?? "",
-            Service = ToWire(current.Service),
+            Service = ToWire(current.Assessment.Cluster),
             Nodes = { current.Members.Select(ToWire) },
             Refusals = { refusals.Sentences },
         });
@@ -95,7 +96,7 @@ internal sealed class ClientNodeService(INodeStatusSource status, ResponseLog re
         Name = member.Name,
         Status = member.State,
         Leader = member.Leader,
-        Applied = member.Applied,
+        Applied = (ulong)member.Applied,
         AgeMilliseconds = member.AgeMilliseconds,
         AwayMilliseconds = member.AwayMilliseconds,
         BehindMilliseconds = member.BehindMilliseconds,

@@ -1,4 +1,5 @@
 using Grpc.Core;
+using Paxos.Api.Status;
 using Paxos.Node.Network.Peers;
 using Paxos.Node.Protos;
 using Paxos.Node.Telemetry;

@@ -27,7 +27,7 @@ internal sealed class HeapTrimmer : ITickObserver
         decidedAt = now;
         var store = roles.All.Select(hosted => hosted.Role).OfType<Learner>().Sum(learner => learner.Store.Bytes);
         var committed = GC.GetGCMemoryInfo().TotalCommittedBytes;
-        switch (rule.Decide(new(GC.GetTotalAllocatedBytes(), committed, MemoryStatus.ReadLiveBytes(), store)))
+        switch (rule.Decide(new(GC.GetTotalAllocatedBytes(), committed, HeapMeter.ReadLiveBytes(), store)))
         {
             case HeapTrim.Collect:
                 GC.Collect(GC.MaxGeneration, GCCollectionMode.Forced, blocking: false);

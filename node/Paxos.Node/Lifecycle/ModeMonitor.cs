@@ -69,5 +69,5 @@ internal sealed class ModeMonitor : ITickObserver, IStatusContributor
         gate.IsAskingPartner = known.IsAskingPartner;
     }
 
-    public NodeStatus AddTo(NodeStatus status) => status with { Mode = mode };
+    public NodeStatus AddTo(NodeStatus status) => status with { KnownMode = mode };
 }

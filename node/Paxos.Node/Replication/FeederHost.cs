@@ -59,7 +59,7 @@ internal sealed class FeederHost(
     // Only a command in the log can make the cluster a replica, so an idle cluster is not read again.
     private async Task RefreshAsync(CancellationToken cancellationToken)
     {
-        for (var slot = 0UL; ; await Task.Delay(RefreshInterval, time, cancellationToken))
+        for (var slot = 0L; ; await Task.Delay(RefreshInterval, time, cancellationToken))
         {
             if (feeder.Use(it => it.Mode) != ClusterMode.Primary)
             {

@@ -1,4 +1,5 @@
 using System.Security.Cryptography;
+using Paxos.Api.Status;
 using Paxos.Node.Settings;
 using Paxos.Node.Telemetry;
 using Paxos.Node.Telemetry.Metering;
@@ -102,7 +103,7 @@ internal sealed partial class SharedFeeder : IStatusContributor
             Replica = new ReplicaStatus
             {
                 ReadOnly = isReadOnly,
-                State = health.Condition,
+                State = health.Condition.ToString(),
                 Healthy = health.IsHealthy,
                 Sentence = health.Sentence,
                 Source = state.IsReplica ? state.Source : Options.Source,

@@ -39,7 +39,7 @@ internal static partial class PublicInterface
             .. Settings().Matches(HelpText.Write()).Select(match => $"paxos-node {match.Value}"),
             .. Messages(),
             .. await PathsAsync(),
-            .. Fields(JsonNode.Parse(NodeJson.Serialize(StatusSamples.Everything)), "/status.json "),
+            .. Fields(JsonNode.Parse(StatusSamples.Everything.ToJson()), "/status.json "),
             .. Metrics(),
             .. Resource(),
             .. Fields(ReadYaml("charts/paxos-operator/values.yaml"), "chart "),

@@ -12,14 +12,14 @@ public sealed class NodeJsonTests
 
     [Fact]
     public void The_status_of_a_node_with_every_role_is_as_recorded() =>
-        Golden.Check("Paxos.Node.Tests/Telemetry/status-everything.json", Pretty(NodeJson.Serialize(StatusSamples.Everything)));
+        Golden.Check("Paxos.Node.Tests/Telemetry/status-everything.json", Pretty(StatusSamples.Everything.ToJson()));
 
     [Fact]
     public void The_status_of_a_blank_acceptor_is_as_recorded() =>
-        Golden.Check("Paxos.Node.Tests/Telemetry/status-blank.json", Pretty(NodeJson.Serialize(StatusSamples.Blank)));
+        Golden.Check("Paxos.Node.Tests/Telemetry/status-blank.json", Pretty(StatusSamples.Blank.ToJson()));
 
     [Fact]
-    public void The_status_is_one_line() => Assert.DoesNotContain('\n', NodeJson.Serialize(StatusSamples.Everything));
+    public void The_status_is_one_line() => Assert.DoesNotContain('\n', StatusSamples.Everything.ToJson());
 
     [Fact]
     public void A_log_line_is_one_line_whatever_its_message_contains()

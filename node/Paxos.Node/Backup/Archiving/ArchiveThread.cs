@@ -78,11 +78,13 @@ internal sealed partial class ArchiveThread(
         }
 
         var url = options.Archive!.Access.Location.ToString();
-        var archive = ArchiveStatus.Of(url, archiver.Progress, archiver.Position, archiver.EvaluateHealth());
-        watch = status.Service.State == ClusterHealthState.DoesNotServe && status.ClusterNumber != 0
+        var health = archiver.EvaluateHealth();
+        var needsAttention = health.Condition == ArchiveCondition.Unhealthy;
+        var archive = ArchiveMapping.ToStatus(url, archiver.Progress, archiver.Position, health);
+        watch = status.Assessment.Cluster.State == ClusterHealthState.DoesNotServe && status.ClusterNumber != 0
             ? watch ?? new ArchiveWatch(Open, status.ClusterNumber, options.Archive.Options.Interval, time)
             : null;
-        archive = archive with { End = watch?.End };
+        archive = archive with { End = ArchiveMapping.ToStatus(watch?.End) };
         if (archive.Healthy && archiver.Position is { Replica.IsReplica: false } position && RestoresOtherState(position.ClusterId))
         {
             archive = archive with { Sentence = $"{archive.Sentence} {OtherStateCaveat}" };
@@ -90,12 +92,17 @@ internal sealed partial class ArchiveThread(
 
         string[] warnings =
         [
-            archive.NeedsAttention ? archive.Sentence : "",
+            needsAttention ? archive.Sentence : "",
             archive.IsVerificationMissing ? archive.VerificationSentence : "",
             archive.OtherClusters,
             deviceWarning,
         ];
-        return status with { Archive = archive, Warnings = [.. status.Warnings, .. warnings.Where(sentence => sentence.Length > 0)] };
+        return status with
+        {
+            Archive = archive,
+            ArchiveNeedsAttention = needsAttention,
+            Warnings = [.. status.Warnings, .. warnings.Where(sentence => sentence.Length > 0)],
+        };
     }
 
     /// <summary>Uploads the rest of the log, so that a stopped cluster's archive is complete. The roles must still be running.</summary>

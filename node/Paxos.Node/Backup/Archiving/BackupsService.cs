@@ -26,14 +26,14 @@ internal sealed class BackupsService(ArchiveThread thread, AdminRelay relay, INo
         // The backup must include the caller's writes, which the uploader may not have applied yet. Requesting the slot after the last
         // chosen one also forces a new backup on an idle cluster, in case the previous backup has undetected damage.
         var node = await status.ReadFreshAsync(context.CancellationToken);
-        var slot = request.Slot > 0 ? request.Slot : Math.Max(1, node.ChosenSlot + (node.Leader is null ? 0UL : 1));
+        var slot = request.Slot > 0 ? request.Slot : Math.Max(1, (ulong)node.ChosenSlot + (node.Leader is null ? 0UL : 1));
         var forwarded = new BackUpRequest { Slot = slot, Reinitialize = request.Reinitialize };
         return await CallLearnersAsync(context, StartBackup, (learner, options) => learner.BackUpAsync(forwarded, options));
 
         ArchiveState StartBackup(Archiver archiver)
         {
             // The slot is capped, because a slot that is never reached would block all later backups.
-            archiver.RequestBase(new Slot(Math.Min(slot, node.ChosenSlot + 1)));
+            archiver.RequestBase(new Slot(Math.Min(slot, (ulong)node.ChosenSlot + 1)));
             if (request.Reinitialize)
             {
                 archiver.Reinitialize();

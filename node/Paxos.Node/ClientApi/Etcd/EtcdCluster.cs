@@ -1,3 +1,4 @@
+using Paxos.Api.Status;
 using Paxos.Node.Protos.Etcd;
 using Paxos.Node.Telemetry;
 

@@ -167,7 +167,7 @@ internal class StoreGateway(RequestStages stages, INodeStatusSource status, Time
         (false, _) => null,
         (true, true) when stages.Mode.Strangers == StrangerRule.Refused => new(new Status(StatusCode.PermissionDenied, StrangerAdvice)),
         _ => conventions.ToException(
-            new ClientResponse(0, ClientResponseKind.Unavailable, default, "this node cannot check its callers yet"), status.Last.Service),
+            new ClientResponse(0, ClientResponseKind.Unavailable, default, "this node cannot check its callers yet"), status.Last.Cluster),
     };
 
     /// <summary>After all nodes were down, waits until this one has asked whether its standby was promoted.</summary>
@@ -177,7 +177,7 @@ internal class StoreGateway(RequestStages stages, INodeStatusSource status, Time
         if (!await stages.Mode.WaitForPartnerAsync(deadline, cancellationToken))
         {
             const string Reason = "this node does not know yet whether its cluster is the primary";
-            throw conventions.ToException(new ClientResponse(0, ClientResponseKind.Unavailable, default, Reason), status.Last.Service);
+            throw conventions.ToException(new ClientResponse(0, ClientResponseKind.Unavailable, default, Reason), status.Last.Cluster);
         }
     }
 
@@ -187,7 +187,7 @@ internal class StoreGateway(RequestStages stages, INodeStatusSource status, Time
         null => null,
         var closure when closure.Admits(KnowsUsers, isAccessCheck) => null,
         { IsPending: true } closure =>
-            conventions.ToException(new ClientResponse(0, ClientResponseKind.Unavailable, default, closure.Reason), status.Last.Service),
+            conventions.ToException(new ClientResponse(0, ClientResponseKind.Unavailable, default, closure.Reason), status.Last.Cluster),
         var closure => conventions.ToException(new FailedResult(StoreError.ReplicaUnavailable, closure.Reason)),
     };
 
@@ -285,7 +285,7 @@ internal class StoreGateway(RequestStages stages, INodeStatusSource status, Time
         var result = response.Kind == ClientResponseKind.Done
             ? response.ReadResult()
             : throw ((stages.Node.IsOpen ? null : FindModeRefusal(isAccessCheck: true))
-                ?? conventions.ToException(response, status.Last.Service));
+                ?? conventions.ToException(response, status.Last.Cluster));
         if (result is FailedResult { Error: StoreError.ReadOnlyReplica })
         {
             credentials.Connection?.AskToReconnect();

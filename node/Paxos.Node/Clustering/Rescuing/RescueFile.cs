@@ -1,5 +1,6 @@
 using Grpc.Core;
 using Paxos.Api.Files;
+using Paxos.Api.Status;
 using Paxos.Node.Disk.Linux;
 using Paxos.Node.Protos.Etcd;
 using Paxos.Node.Settings;

@@ -1,5 +1,6 @@
 using System.Net;
 using Microsoft.AspNetCore.Connections;
+using Paxos.Api.Status;
 using Paxos.Node.Settings.Memory;
 using Paxos.Node.Telemetry.Logging;
 using Paxos.Node.Telemetry.Metering;

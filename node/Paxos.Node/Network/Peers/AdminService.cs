@@ -10,7 +10,7 @@ namespace Paxos.Node.Network.Peers;
 internal sealed class AdminService(INodeStatusSource status, LeadershipTransfer leadership) : Admin.AdminBase
 {
     public override Task<GetStatusResponse> GetStatus(GetStatusRequest request, ServerCallContext context) =>
-        Task.FromResult(new GetStatusResponse { Json = NodeJson.Serialize(status.Current) });
+        Task.FromResult(new GetStatusResponse { Json = status.Current.ToJson() });
 
     public override async Task<HandOverResponse> HandOver(HandOverRequest request, ServerCallContext context)
     {

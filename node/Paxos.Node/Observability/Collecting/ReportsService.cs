@@ -15,7 +15,7 @@ internal sealed class ReportsService(INodeStatusSource status, OwnReports own, T
         Task.FromResult(own.ReadActivity());
 
     public override Task<JsonText> GetNodeStatus(GetReportRequest request, ServerCallContext context) =>
-        Task.FromResult(new JsonText { Json = NodeJson.Serialize(status.Current) });
+        Task.FromResult(new JsonText { Json = status.Current.ToJson() });
 
     public override Task<ClusterLog> GetNodeLog(GetLogRequest request, ServerCallContext context) => Task.FromResult(own.ReadLog(request));
 

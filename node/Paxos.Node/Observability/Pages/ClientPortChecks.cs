@@ -34,7 +34,7 @@ internal sealed class ClientPortChecks(EtcdStore store, INodeStatusSource status
         { Assessment.PassesProbe: true } => null,
 
         // The checks of calls report these, and a caller may have excluded them on purpose.
-        { Condition: NodeCondition.NoLeader or NodeCondition.NotServing, Assessment.Failure: not CallFailure.None } => null,
+        { Assessment.Condition: NodeCondition.NoLeader or NodeCondition.NotServing, Assessment.Failure: not CallFailure.None } => null,
         var current => $"this member's condition is {current.Condition}",
     };
 

@@ -46,7 +46,7 @@ internal sealed class ClientPortPages(ClientPortChecks checks, INodeStatusSource
         group.MapGet("/metrics", CreateMetricsHandler(status, logs, events, meters));
 
         // etcd's metrics URL is open to whoever reaches it, and has no status.
-        group.MapGet("/debug/vars", (RequestDelegate)(http => WriteAsync(http, Json, NodeJson.Serialize(status.Current))))
+        group.MapGet("/debug/vars", (RequestDelegate)(http => WriteAsync(http, Json, status.Current.ToJson())))
             .WithMetadata(new ServedPorts(PortServices.Grpc | PortServices.Gateway));
         return group;
     }

@@ -83,7 +83,7 @@ internal sealed class ClusterEndpoints(
     private string ReadStatus()
     {
         var last = status.Last;
-        return (cache is { } cached && ReferenceEquals(cached.Item1, last) ? cached : cache = new(last, NodeJson.Serialize(last))).Item2;
+        return (cache is { } cached && ReferenceEquals(cached.Item1, last) ? cached : cache = new(last, last.ToJson())).Item2;
     }
 
     private async Task RespondAsync(HttpContext http, Func<string, ServerCallContext, Task<string>> respond)

@@ -1,4 +1,5 @@
 using Grpc.Core;
+using Paxos.Api.Status;
 using Paxos.Api.Text;
 using Paxos.Node.Telemetry;
 using Paxos.Node.Telemetry.Metering;
@@ -64,7 +65,7 @@ internal static class EtcdMetrics
             status.EffectiveQuota.Bytes is > 0 and var quota ? quota : double.PositiveInfinity);
     }
 
-    private static void WriteStore(PrometheusText text, LearnerStatus learner, OperationCounts operations)
+    private static void WriteStore(PrometheusText text, LearnerStatus learner, OperationTotals operations)
     {
         text.Gauge("etcd_mvcc_db_total_size_in_bytes", "Bytes of the store, as the quota counts them.", learner.StoreBytes);
         text.Gauge("etcd_mvcc_db_total_size_in_use_in_bytes", "Store bytes in use; always equal to the total size.", learner.StoreBytes);

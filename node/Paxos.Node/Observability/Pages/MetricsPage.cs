@@ -1,3 +1,4 @@
+using Paxos.Api.Status;
 using Paxos.Api.Text;
 using Paxos.Node.Telemetry;
 using Paxos.Node.Telemetry.Events;
@@ -30,9 +31,9 @@ internal static class MetricsPage
         WriteProposer(text, status.Proposer);
         WriteAcceptor(text, status.Acceptor);
         WriteLearner(text, status.Learner);
-        WriteQuotas(text, status.Learner?.Quotas, hidesPrefixes);
+        WriteQuotas(text, status, hidesPrefixes);
         WriteArchive(text, status.Archive);
-        WriteReplica(text, status.Replica, status.Mode);
+        WriteReplica(text, status.Replica, status.KnownMode);
         WriteClient(text, status.Client);
         WriteTls(text, status.Tls);
         WriteTelemetry(text, logs, events);
@@ -57,9 +58,9 @@ internal static class MetricsPage
 
         text.Gauge("paxos_ready", "1 when the node is ready.", Flag(status.Ready));
         text.Gauge("paxos_condition", "1 for the condition that the node is in, 0 for all others.")
-            .StateSet("condition", Enum.GetValues<NodeCondition>(), status.Condition);
+            .StateSet("condition", Enum.GetValues<NodeCondition>(), status.Assessment.Condition);
         text.Gauge("paxos_service_state", "1 for the cluster's service state as this node evaluates it, 0 for the others.")
-            .StateSet("state", Enum.GetValues<ClusterHealthState>(), status.Service.State);
+            .StateSet("state", Enum.GetValues<ClusterHealthState>(), status.Assessment.Cluster.State);
         text.Gauge("paxos_service_may_fail", "How many node failures the cluster tolerates.", status.Service.MayFail);
         text.Gauge("paxos_serves", "1 while linearizable reads, or writes, work through this client node; on other nodes, through some.");
         text.Sample(Flag(status.Assessment.ServesReads), ("calls", "reads"));
@@ -200,7 +201,7 @@ internal static class MetricsPage
         text.Gauge("paxos_replica_read_only", "1 while the cluster is a replica of another.", Flag(replica.ReadOnly));
         text.Gauge("paxos_replica_healthy", "1 unless the replication lags, fails or has stopped.", Flag(replica.Healthy));
         text.Gauge("paxos_replica_state", "1 for the state of the replication, 0 for all others.")
-            .StateSet("state", Enum.GetValues<ReplicaCondition>(), replica.State);
+            .StateSet("state", Enum.GetNames<ReplicaCondition>(), replica.State);
         WriteMode(text, mode);
         text.Gauge("paxos_replica_comparing_keys", "The keys that the running comparison has covered.", replica.ComparingKeys);
         text.Gauge("paxos_replica_resynchronizing",
@@ -258,9 +259,9 @@ internal static class MetricsPage
         text.Counter("paxos_learner_values_damaged_total", "Values that were found damaged.", values.Files.Damaged);
     }
 
-    private static void WriteQuotas(PrometheusText text, QuotaStatus? quotas, bool hidesPrefixes)
+    private static void WriteQuotas(PrometheusText text, NodeStatus status, bool hidesPrefixes)
     {
-        if (quotas is null)
+        if (status.Learner?.Quotas is not { } quotas)
         {
             return;
         }
@@ -272,7 +273,7 @@ internal static class MetricsPage
         void WritePerPrefix(string name, string help, Func<QuotaUse, long> read)
         {
             text.Gauge(name, help);
-            foreach (var usage in hidesPrefixes ? [] : quotas.Uses)
+            foreach (var usage in hidesPrefixes ? [] : status.QuotaUses)
             {
                 text.Sample(read(usage), ("prefix", KeyText.Escape(usage.Quota.Prefix.Span)));
             }

@@ -78,7 +78,7 @@ internal sealed class RelayedNodePages(
     {
         var options = members.OptionsFor(name);
         await WebEndpoints.WriteAsync(http, "application/json", name == status.Current.Name
-            ? NodeJson.Serialize(status.Current)
+            ? status.Current.ToJson()
             : (await members.CallAsync(name, (node, it) => node.GetNodeStatusAsync(new(), it), options)).Json);
     }
 

@@ -51,7 +51,7 @@ internal sealed class WebEndpoints
             ["/view-logs"] = context => EmbeddedPage.Node.WriteAsync(context),
             ["/logs"] = WriteLogsAsync,
             ["/logs/stream"] = WriteLogStreamAsync,
-            ["/status.json"] = context => WriteAsync(context, "application/json", NodeJson.Serialize(status.Current)),
+            ["/status.json"] = context => WriteAsync(context, "application/json", status.Current.ToJson()),
             ["/metrics"] = CreateMetricsHandler(status, logs, events, services.GetRequiredService<NodeMeters>()),
             ["/healthz"] = WriteHealthAsync,
             ["/readyz"] = WriteReadinessAsync,
@@ -95,7 +95,7 @@ internal sealed class WebEndpoints
 
             // With authentication enabled, key prefixes are shown only to callers with the web UI password.
             var hidesPrefixes = PageGuard.IsPublic(context)
-                || (freshStatus.Learner?.Quotas.IsAuthEnabled == true && !PageGuard.HasShownPassword(context));
+                || (freshStatus.HidesQuotaPrefixes && !PageGuard.HasShownPassword(context));
             var paxosMetrics = MetricsPage.Write(freshStatus, logs, events, hidesPrefixes, meters.LongestStep.Value);
             await WriteAsync(context, PrometheusText.ContentType, paxosMetrics + EtcdMetrics.Write(freshStatus, meters));
         };
@@ -202,7 +202,8 @@ internal sealed class WebEndpoints
                 : WriteErrorAsync(context, StatusCodes.Status503ServiceUnavailable, $"{current.Condition}");
         }
 
-        var clusterNote = current.Service.State >= ClusterHealthState.ReadsOnly ? $"\nThe cluster {current.Service.Sentence}." : "";
+        var cluster = current.Assessment.Cluster;
+        var clusterNote = cluster.State >= ClusterHealthState.ReadsOnly ? $"\nThe cluster {cluster.Sentence}." : "";
         if (current.Assessment.PassesProbe)
         {
             return WriteAsync(context, PlainText, $"ready{clusterNote}\n");

@@ -1,10 +1,13 @@
+using Paxos.Api.Status;
 using Paxos.Disk.Journals;
 using Paxos.Node.ClientApi.Requests;
 using Paxos.Node.Disk.Threads;
 using Paxos.Node.Telemetry;
+using Paxos.Protocol.Learning.Values;
 using Paxos.Protocol.Log;
 using Paxos.Protocol.Messages;
 using Paxos.Protocol.Roles;
+using Paxos.Protocol.Store;
 
 namespace Paxos.Node.Observability.Reporting;
 
@@ -20,9 +23,9 @@ internal static class RoleStatusMapping
         Ballot = proposer.HighestBallot.ToString(),
         InFlightSlots = proposer.InFlightCount,
         QueuedCommands = proposer.QueuedCount,
-        NextSlot = proposer.NextSlot.Number,
+        NextSlot = (long)proposer.NextSlot.Number,
         LastElectionMs = proposer.LastElectionMilliseconds,
-        TrimTo = proposer.TrimTo.Number,
+        TrimTo = (long)proposer.TrimTo.Number,
         TrimBlockedBy = proposer.TrimWaitsFor,
         ChangesAcceptors = proposer.Acceptors?.Phase is > ChangePhase.Recovering and < ChangePhase.Complete,
     };
@@ -36,8 +39,8 @@ internal static class RoleStatusMapping
             DiskState = (acceptor.Disk.Identity?.State ?? DiskState.Blank).ToString(),
             PromisedBallot = acceptor.Promised.ToString(),
             Votes = acceptor.VoteCount,
-            ChosenTo = acceptor.ChosenTo.Number,
-            TrimmedTo = acceptor.TrimmedTo.Number,
+            ChosenTo = (long)acceptor.ChosenTo.Number,
+            TrimmedTo = (long)acceptor.TrimmedTo.Number,
             JournalBytes = statistics.JournalBytes,
             JournalGroups = statistics.Groups,
             FsyncLastMs = statistics.LastSync.TotalMilliseconds,
@@ -52,8 +55,8 @@ internal static class RoleStatusMapping
     public static LearnerStatus? ToStatus(Learner? learner) => learner is null ? null : new LearnerStatus
     {
         DiskId = learner.Disk?.ToString() ?? string.Empty,
-        AppliedTo = learner.AppliedTo.Number,
-        ChosenTo = learner.KnownChosenTo.Number,
+        AppliedTo = (long)learner.AppliedTo.Number,
+        ChosenTo = (long)learner.KnownChosenTo.Number,
         Revision = learner.Store.Revision,
         CompactRevision = learner.Store.CompactRevision,
         Keys = learner.Store.KeyCount,
@@ -65,14 +68,16 @@ internal static class RoleStatusMapping
         StoreBytes = learner.Store.Bytes,
 
         Values = learner.Store is { SeparatesValues: true, Values: var it }
-            ? new(it.Count, it.Bytes, it.CachedBytes, it.MissingCount, it.UnplacedCount, it.BlockingReads, learner.Values)
+            ? new(it.Count, it.Bytes, it.CachedBytes, it.MissingCount, it.UnplacedCount, it.BlockingReads, ToStatus(learner.Values))
             : null,
-        Operations = learner.Store.Counts,
+        Operations = ToStatus(learner.Store.Counts),
         ChainHash = learner.Hash.ToString(),
-        SnapshotSlot = learner.Snapshot?.Slot.Number ?? 0,
+        SnapshotSlot = (long?)learner.Snapshot?.Slot.Number ?? 0,
         SnapshotBytes = learner.SnapshotBytes,
         SnapshotState = learner.SnapshotState,
-        Quotas = new() { Uses = [.. learner.Store.Quotas], IsAuthEnabled = learner.Store.Access.State.IsEnabled },
+        Quotas = new(
+            learner.Store.Quotas.Count(use => use.Quota.IsManaged),
+            learner.Store.Quotas.Select(use => (double)use.Bytes / use.Quota.BytesMax).DefaultIfEmpty().Max()),
     };
 
     public static ClientStatus? ToStatus(Client? client, ClientRequests requests) => client is null ? null : new ClientStatus
@@ -85,4 +90,9 @@ internal static class RoleStatusMapping
         PendingWrites = requests.PendingWrites,
         FailedWritesTotal = requests.FailedWrites,
     };
+
+    private static ValueFileStatus ToStatus(ValueStatus it) =>
+        new(it.FileBytes, it.CacheBytes, it.Reads, it.PackedBytes, it.Damaged, it.AreMissingLost, it.DiskFailure);
+
+    private static OperationTotals ToStatus(OperationCounts it) => new(it.Puts, it.Deletions, it.Ranges, it.Transactions);
 }

@@ -1,3 +1,4 @@
+using Paxos.Api.Status;
 using Paxos.Node.ClientApi.Users;
 using Paxos.Node.Network.Tls;
 using Paxos.Node.Settings;

@@ -1,3 +1,4 @@
+using Paxos.Api.Status;
 using Paxos.Node.ClientApi.Etcd;
 using Paxos.Node.ClientApi.Requests;
 using Paxos.Node.Disk.Linux;
@@ -166,13 +167,13 @@ internal sealed class StatusReporter : INodeStatusSource, ITickObserver
         if (isGossipDue)
         {
             gossipedAt = now;
-            lag.Observe(now, new Slot(current.ChosenSlot), membership.Members);
+            lag.Observe(now, new Slot((ulong)current.ChosenSlot), membership.Members);
             requests.Queue.CostlyCallers.Observe(membership.Members);
             disk = freeSpace?.Poll();
             diskFullIn = EstimateTimeUntilDiskFull(now);
             timings = timings.Follow(meters.MedianSync.Read(), ReadRoundTrip(current.Leader));
             PublishByGossip(current);
-            healthLog.Observe(current.Service, now);
+            healthLog.Observe(current.Assessment.Cluster, now);
             if (current.Learner is { } learner)
             {
                 requests.Recorder.Traffic.Periods.SetStored(current.ReportedAt, learner.StoreBytes);
@@ -196,7 +197,7 @@ internal sealed class StatusReporter : INodeStatusSource, ITickObserver
         meters.LeaderChanges.Add(current.Leader is { } leader && leader != lastLeader ? 1 : 0);
         lastLeader = current.Leader ?? lastLeader;
         healthEvents.Observe(current.Assessment);
-        if ((current.Condition, current.Assessment.IsCutOff) != (previous.Condition, previous.IsCutOff))
+        if ((current.Assessment.Condition, current.Assessment.IsCutOff) != (previous.Condition, previous.IsCutOff))
         {
             health.Publish();
         }
@@ -267,7 +268,7 @@ internal sealed class StatusReporter : INodeStatusSource, ITickObserver
             Obstacle = Obstacle,
             Refusal = client is null ? null : requests.Node.FindRefusal(),
             Writes = status.Writes,
-            Mode = status.Mode,
+            Mode = status.KnownMode,
             Report = ReportedVerdicts.AddTo(CreateHealthReport(), status),
         };
         return status with { Assessment = health.Assess(facts, host, reportedAt) };
@@ -311,19 +312,21 @@ internal sealed class StatusReporter : INodeStatusSource, ITickObserver
             Expected = client?.Expected ?? ReconfigurationState.Initial.Expected,
             Leader = facts.Leader.Length > 0 ? facts.Leader : null,
             Ballot = members.Select(member => member.Hints.Ballot).Aggregate(facts.Ballot, Ballot.Max).ToString(),
-            ChosenSlot = chosen,
-            AppliedSlot = applied,
+            ChosenSlot = (long)chosen,
+            AppliedSlot = (long)applied,
             Assessment = assessment,
             ClockOffsetMilliseconds = meters.Clock.OffsetMilliseconds,
             StartedAt = startedAt,
             ReportedAt = now,
             UptimeMilliseconds = (long)(now - startedAt).TotalMilliseconds,
             Disk = disk,
-            Memory = MemoryStatus.Read(memory, meters.Callers) with { StoreRoomBytes = StoreCapacity.Project(memory.StoreBytes, size) },
+            Memory = HeapMeter.Read(memory, meters.Callers) with { StoreRoomBytes = StoreCapacity.Project(memory.StoreBytes, size) },
             Members = [.. members.Select(member => ToStatus(member, facts.Leader))],
             Proposer = RoleStatusMapping.ToStatus(Find<Proposer>()?.Role as Proposer),
             Acceptor = Find<Acceptor>() is { } it ? RoleStatusMapping.ToStatus((Acceptor)it.Role, it.Disk, diskFullIn) : null,
             Learner = RoleStatusMapping.ToStatus(ownLearner),
+            QuotaUses = [.. ownLearner?.Store.Quotas ?? []],
+            HidesQuotaPrefixes = ownLearner is { Store.Access.State.IsEnabled: true },
             Client = RoleStatusMapping.ToStatus(client, requests.Queue),
         };
     }
@@ -365,7 +368,7 @@ internal sealed class StatusReporter : INodeStatusSource, ITickObserver
             PeerAddress = member.PeerAddress,
             ClientAddress = member.ClientAddress,
             Leader = string.Equals(member.Name, leader, StringComparison.Ordinal),
-            Applied = member.Hints.Applied.Number,
+            Applied = (long)member.Hints.Applied.Number,
             Version = member.Version,
             AgeMilliseconds = member.AgeMilliseconds,
             AwayMilliseconds = member.State == MemberState.Alive ? 0 : member.StateMilliseconds,

@@ -1,4 +1,5 @@
 using Paxos.Protocol.Reports;
+using Paxos.Protocol.Store;
 
 namespace Paxos.Node.Telemetry.Health;
 
@@ -10,12 +11,12 @@ internal static class ReportedVerdicts
 
     public static HealthReport AddTo(HealthReport report, NodeStatus status) => report with
     {
-        Replication = status is { Mode: { } mode, Replica: { } replica } && (replica.ReadOnly || !replica.Healthy)
-            ? (mode, replica.State)
+        Replication = status is { KnownMode: { } mode, Replica: { } replica } && (replica.ReadOnly || !replica.Healthy)
+            ? (mode, Enum.Parse<ReplicaCondition>(replica.State))
             : null,
-        AdmitsAnybody = status.AdmitsAnybody,
+        AdmitsAnybody = status.AdmitsAnybody == true,
         HasAskedPartner = status.HasAskedPartner,
-        IsArchiveUnhealthy = status.Archive is { NeedsAttention: true },
+        IsArchiveUnhealthy = status.ArchiveNeedsAttention,
         HasUnrestoredBackups = status.Archive is { OtherClusters: not "" },
         HasWrongClock = Math.Abs(status.ClockOffsetMilliseconds) > ClockOffsetMillisecondsMax,
     };

@@ -1,3 +1,4 @@
+using Paxos.Api.Status;
 using Paxos.Node.ClientApi.Etcd;
 using Paxos.Node.Telemetry;
 using Paxos.Node.Tests.Observability.Pages;

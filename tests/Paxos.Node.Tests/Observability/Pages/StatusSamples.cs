@@ -1,4 +1,4 @@
-using Paxos.Node.Settings.Memory;
+using Paxos.Api.Status;
 using Paxos.Node.Telemetry;
 using Paxos.Protocol.Health;
 using Paxos.Protocol.Reports;
@@ -31,7 +31,7 @@ internal static class StatusSamples
         Replica = new()
         {
             ReadOnly = true,
-            State = Protocol.Store.ReplicaCondition.Streaming,
+            State = "Streaming",
             Healthy = true,
             Sentence = "replicating https://etcd1:2379",
             Source = "https://etcd1:2379",
@@ -57,7 +57,7 @@ internal static class StatusSamples
             Gaps = 1,
             Timeline = "00000000",
             OtherClusters = "",
-            Verification = Paxos.Backup.Writing.VerificationState.None,
+            Verification = "None",
             VerificationSentence = "The archive has not been verified yet.",
         },
         Acceptors =
@@ -68,6 +68,8 @@ internal static class StatusSamples
         ],
         Leader = "proposer1",
         Tls = Tls,
+        AdmitsAnybody = false,
+        QuotaUses = [new(new("app/"u8.ToArray(), 1 << 20) { IsManaged = true }, 1 << 18)],
         Ballot = Ballot,
         ChosenSlot = 1_234_567,
         AppliedSlot = 1_234_560,
@@ -76,7 +78,7 @@ internal static class StatusSamples
         ReportedAt = Start.AddHours(5),
         UptimeMilliseconds = 5 * 3_600_000,
         ResidentBytes = 93_400_000,
-        Memory = new MemoryStatus(1L << 30, MemorySource.Container, 912 << 20, 41_000_000, 350 << 20)
+        Memory = new MemoryStatus(1L << 30, "Container", 912 << 20, 41_000_000, 350 << 20)
         {
             Callers = new CallerMemory(3 << 20, 600 << 20, 2),
         },
@@ -121,7 +123,7 @@ internal static class StatusSamples
             ChainHash = "7c1e44d09b3fa2e6",
             SnapshotSlot = 1_200_000,
             SnapshotBytes = 47_100_000,
-            Quotas = new() { Uses = [new(new("app/"u8.ToArray(), 1 << 20) { IsManaged = true }, 1 << 18)] },
+            Quotas = new(Managed: 1, Fullest: 0.25),
             SnapshotState = "Writing",
         },
         Client = new ClientStatus
@@ -149,6 +151,7 @@ internal static class StatusSamples
         Assessment = NotReady(NodeCondition.Blank, "The disk is blank, but its cluster knows acceptor2 by another disk. It must not vote."),
         Proposer = null,
         Learner = null,
+        QuotaUses = [],
         Client = null,
         Acceptor = Everything.Acceptor! with
         {
@@ -190,7 +193,7 @@ internal static class StatusSamples
 
     public static Assessment NotReady(NodeCondition condition, string reason) => new(condition, reason, Ready.Cluster);
 
-    private static ClusterMember Member(string name, string role, int number, ulong applied) => new()
+    private static ClusterMember Member(string name, string role, int number, long applied) => new()
     {
         Name = name,
         Roles = [role],

@@ -108,7 +108,7 @@ public sealed class WebEndpointsTests
         using var response = await host.Http.GetAsync(new Uri("/status.json", UriKind.Relative));
 
         Assert.Equal("application/json", response.Content.Headers.ContentType?.MediaType);
-        Assert.Equal(NodeJson.Serialize(StatusSamples.Everything), await response.Content.ReadAsStringAsync());
+        Assert.Equal(StatusSamples.Everything.ToJson(), await response.Content.ReadAsStringAsync());
     }
 
     [Fact]

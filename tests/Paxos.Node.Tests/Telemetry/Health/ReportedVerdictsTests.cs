@@ -16,7 +16,8 @@ public sealed class ReportedVerdictsTests
     {
         var status = StatusSamples.Everything with
         {
-            Archive = StatusSamples.Everything.Archive! with { NeedsAttention = needsAttention, OtherClusters = otherClusters },
+            Archive = StatusSamples.Everything.Archive! with { OtherClusters = otherClusters },
+            ArchiveNeedsAttention = needsAttention,
             ClockOffsetMilliseconds = clockOffset,
         };
         var facts = SampleTimings.Cluster("old, old, old");

@@ -44,7 +44,7 @@ internal sealed partial class StoreCompactor(
     private readonly long startedAt = timeProvider.GetTimestamp();
     private readonly RetentionRule retention = new(options.RetainedTime, options.RetainedRevisions);
     private readonly QuotaRule quota = new(options.QuotaBytes);
-    private ulong slotAtLastCheck = status.Last.AppliedSlot;
+    private long slotAtLastCheck = status.Last.AppliedSlot;
     private long requestsAtLastCheck;
     private TimeSpan nextReport;
 

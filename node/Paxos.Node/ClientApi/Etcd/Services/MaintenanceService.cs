@@ -53,8 +53,8 @@ internal sealed class MaintenanceService(
             DbSizeQuota = quota.Bytes,
             Leader = cluster.Leader,
             RaftTerm = cluster.Term,
-            RaftIndex = nodeStatus.ChosenSlot,
-            RaftAppliedIndex = nodeStatus.AppliedSlot,
+            RaftIndex = (ulong)nodeStatus.ChosenSlot,
+            RaftAppliedIndex = (ulong)nodeStatus.AppliedSlot,
             IsLearner = nodeStatus.AwaitsPromotion,
             DowngradeInfo = new DowngradeInfo(),
         };

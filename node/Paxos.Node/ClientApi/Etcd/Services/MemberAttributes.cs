@@ -1,6 +1,7 @@
 using System.Collections.Concurrent;
 using System.Text.Json;
 using Grpc.Core;
+using Paxos.Api.Status;
 using Paxos.Node.Network.Peers;
 using Paxos.Node.Protos.Etcd;
 using Paxos.Node.Settings;
@@ -96,14 +97,14 @@ internal sealed class MemberAttributes(AdminRelay relay, AddressBook addresses, 
     private string[] FindPeerUrls(string name) =>
         addresses.Find(name) is { } address ? [$"{(options.Tls.Peer is null ? "http" : "https")}://{address}"] : [];
 
-    private async Task<AdvertisedMember?> TryReadAsync(string name)
+    private async Task<NodeReport?> TryReadAsync(string name)
     {
         using var timeout = new CancellationTokenSource(Timeout + relay.NetworkTimeTo(name), timeProvider);
         try
         {
-            return NodeJson.ReadMember(await relay.ReadStatusAsync(name, timeout.Token));
+            return NodeReport.Parse(await relay.ReadStatusAsync(name, timeout.Token));
         }
-        catch (RpcException)
+        catch (Exception failure) when (failure is RpcException or JsonException)
         {
             return null;
         }
