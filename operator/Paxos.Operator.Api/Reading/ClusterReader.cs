@@ -46,9 +46,7 @@ public static class ClusterReader
         }
         catch (YamlException failure)
         {
-            return FindIndentTab(text) is { } tab
-                ? Failed("tab", tab, "YAML does not allow a tab here; indent with spaces.")
-                : Failed("yaml", DocumentParser.PositionOf(failure.Start), $"This is not YAML: {failure.Message}");
+            return Failed("yaml", DocumentParser.PositionOf(failure.Start), $"This is not YAML: {failure.Message}");
         }
 
         var choice = ResourceChoice.FromDocuments(documents);
@@ -75,22 +73,6 @@ public static class ClusterReader
 
     private static ClusterReadResult Failed(string rule, TextPosition? position, string text) =>
         new(null, [new Finding(Severity.Error, rule, "", text) { Position = position }]);
-
-    // The parser's own messages do not name tabs, which are the most frequent cause.
-    private static TextPosition? FindIndentTab(string text)
-    {
-        var lines = text.Split('\n');
-        for (var index = 0; index < lines.Length; index++)
-        {
-            var indent = lines[index].Length - lines[index].TrimStart(' ').Length;
-            if (indent < lines[index].Length && lines[index][indent] == '\t')
-            {
-                return new TextPosition(index + 1, indent + 1);
-            }
-        }
-
-        return null;
-    }
 }
 
 /// <param name="Cluster">The resource; null if it has errors.</param>

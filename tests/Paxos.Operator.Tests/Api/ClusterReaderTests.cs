@@ -128,8 +128,8 @@ public sealed class ClusterReaderTests
     }
 
     [Theory]
-    [InlineData("spec:\n\tversion: 1\n", "line 2, column 1: YAML does not allow a tab here")]
-    [InlineData("spec:\n  image:\n  \trepository: 1\n", "line 3, column 3: YAML does not allow a tab")]
+    [InlineData("spec:\n\tversion: 1\n", "line 2, column 1: This is not YAML: found a tab")]
+    [InlineData("spec:\n  image:\n  \trepository: 1\n", "line 3, column 3: This is not YAML: found a tab")]
     [InlineData("spec: [", "This is not YAML")]
     [InlineData("spec: *nobody", "This is not YAML: the alias 'nobody' has no anchor before it.")]
     [InlineData("", "The input must contain exactly one PaxosCluster. It is empty.")]
