@@ -4,6 +4,7 @@ using Google.Protobuf;
 using Paxos.Administration.Connections;
 using Paxos.Administration.Failures;
 using Paxos.Api.Network;
+using Paxos.Cli.Bench;
 using Paxos.Cli.CommandLine;
 using Paxos.Cli.Commands;
 using Paxos.Cli.Output;
@@ -26,10 +27,10 @@ internal static class CheckCommand
     };
 
     /// <summary>Prints the verdict of <c>check perf</c>, and returns whether it has passed.</summary>
-    public static bool Evaluate(EtcdctlPrinter printer, CheckResult result, int writesPerSecond)
+    public static bool Evaluate(EtcdctlPrinter printer, LoadResult result, int writesPerSecond)
     {
         PrintErrors(printer, result);
-        var rate = result.Latencies.Count / result.Elapsed.TotalSeconds;
+        var rate = result.PerSecond;
         var slowest = result.Latencies.Longest.TotalSeconds;
         var deviation = result.Latencies.StandardDeviation().TotalSeconds;
         (bool Holds, string Passed, string Failed, string Figure)[] criteria =
@@ -57,7 +58,7 @@ internal static class CheckCommand
         return binder.Bind(arguments.Command, async (parsed, context, printer, cancellationToken) =>
         {
             var model = arguments.ParseLoad(parsed);
-            var plan = new CheckPlan(model.Clients, KeyBytes: 256, ValueBytes: 1_024)
+            var plan = new LoadPlan(model.Clients)
             {
                 Duration = parsed.GetValue(duration) ?? TimeSpan.FromMinutes(1),
                 Interval = TimeSpan.FromSeconds(1) / model.WritesPerSecond,
@@ -69,8 +70,8 @@ internal static class CheckCommand
                     + "The results above show which criterion it missed.");
             }
 
-            Task<CheckResult> WriteAsync(ByteString prefix, IReadOnlyList<Endpoint> endpoints) =>
-                new CheckLoad(context, prefix, plan).RunAsync(endpoints, cancellationToken);
+            Task<LoadResult> WriteAsync(ByteString prefix, IReadOnlyList<Endpoint> endpoints) =>
+                new CheckLoad(plan, KeyBytes: 256, ValueBytes: 1_024).RunAsync(context, prefix, endpoints, cancellationToken);
         });
     }
 
@@ -83,28 +84,28 @@ internal static class CheckCommand
         return binder.Bind(arguments.Command, async (parsed, context, printer, cancellationToken) =>
         {
             var model = arguments.ParseLoad(parsed);
-            var plan = new CheckPlan(model.Clients, KeyBytes: 512, ValueBytes: 512) { Keys = model.Keys };
+            var load = new CheckLoad(new LoadPlan(model.Clients) { Requests = model.Keys }, KeyBytes: 512, ValueBytes: 512);
             var (result, bytes) = await arguments.MeasureAsync(parsed, context, printer, WriteAsync, cancellationToken);
             PrintErrors(printer, result);
             if (result.Errors.Count > 0)
             {
-                throw CommandFailure.Rejected($"The cluster accepted only {result.Latencies.Count} of {plan.Keys} keys.");
+                throw CommandFailure.Rejected($"The cluster accepted only {result.Latencies.Count} of {model.Keys} keys.");
             }
 
             printer.WriteLine($"PASS: Approximate system memory used : {bytes / (1 << 20):F2} MB.");
 
-            async Task<(CheckResult, double)> WriteAsync(ByteString prefix, IReadOnlyList<Endpoint> endpoints)
+            async Task<(LoadResult, double)> WriteAsync(ByteString prefix, IReadOnlyList<Endpoint> endpoints)
             {
                 var bytesBefore = await ReadMemoryAsync(context, printer, endpoints[0], "before", cancellationToken);
-                printer.WriteLine($"Start data scale check for work load [{plan.Keys} key-value pairs, "
-                    + $"{plan.KeyBytes + plan.ValueBytes} bytes per key-value, {plan.Clients} concurrent clients].");
-                var written = await new CheckLoad(context, prefix, plan).RunAsync(endpoints, cancellationToken);
+                printer.WriteLine($"Start data scale check for work load [{model.Keys} key-value pairs, "
+                    + $"{load.KeyBytes + load.ValueBytes} bytes per key-value, {model.Clients} concurrent clients].");
+                var written = await load.RunAsync(context, prefix, endpoints, cancellationToken);
                 return (written, await ReadMemoryAsync(context, printer, endpoints[0], "after", cancellationToken) - bytesBefore);
             }
         });
     }
 
-    private static void PrintErrors(EtcdctlPrinter printer, CheckResult result)
+    private static void PrintErrors(EtcdctlPrinter printer, LoadResult result)
     {
         if (result.Errors.Count > 0)
         {
