@@ -36,6 +36,20 @@ public sealed class LearnerVersionTests
     }
 
     [Fact]
+    public void A_node_from_before_the_previous_release_is_ignored_and_named_at_any_cluster_version()
+    {
+        var details = new MemberDetails(RoleSet.Of(Role.Client), "client:1", "", "", "0.7.0", 99);
+        var client = new Member(ClientNode.Name, details, 1, MemberState.Alive, 0, 0, 0, MemberHints.None);
+
+        learner.Node.Receive(ClientNode, new ExchangeResponse(client, []));
+        learner.Node.Receive(ClientNode, new SubscribeRequest(1, ClientIncarnation, []));
+
+        var effects = learner.Node.TakeEffects();
+        Assert.Empty(effects.All<SubscribeResponse>());
+        Assert.Contains(new OutdatedNodeIgnored(ClientNode.Name, "0.7.0", "0.8"), effects.Events);
+    }
+
+    [Fact]
     public void Whatever_a_client_node_lets_into_the_log_stops_no_learner()
     {
         var random = new Prng(90);
