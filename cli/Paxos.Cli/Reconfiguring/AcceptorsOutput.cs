@@ -26,7 +26,6 @@ internal static class AcceptorsOutput
         ["clusterId"] = state.ClusterId,
         ["disks"] = new JsonArray([.. state.Disks.Select(ToJson)]),
         ["expectedMembers"] = new JsonArray([.. PendingMembers(state).Select(ToJson)]),
-        ["olderNodes"] = state.OlderNodes.ToJsonArray(),
     };
 
     public static void Write(TextWriter output, AcceptorsState state)
@@ -40,7 +39,6 @@ internal static class AcceptorsOutput
             ("LEADER", state.Leader),
             ("CLUSTER", state.ClusterId),
             .. PendingMembers(state).Select(member => ("EXPECTED", Describe(member))),
-            ("OLDER NODES", state.OlderNodes.Count == 0 ? "" : $"{string.Join(", ", state.OlderNodes)}: upgrade them before any change"),
         ];
         Table.WriteFacts(output, [.. fields.Where(fact => fact.Value.Length > 0)]);
         output.WriteLine();

@@ -22,7 +22,6 @@ public sealed class AcceptorsCommandTests : IAsyncLifetime
         Leader.State.Disks[2].Answers = false;
         Leader.State.Disks.Add(new AcceptorDiskState { Name = "c", DiskId = "c9", Standing = AcceptorStanding.Blank, Answers = true });
         Leader.State.WaitsFor = "a blank disk replaces that of c";
-        Leader.State.OlderNodes.Add("learner2");
         Leader.State.Expected = new() { Members = { new ExpectedMemberEntry { Id = 255, PeerUrls = { "http://d:7000" } } } };
 
         var table = await RunAsync("");
