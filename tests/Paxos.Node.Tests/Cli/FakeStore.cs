@@ -49,7 +49,9 @@ public sealed class FakeStore
         }
     }
 
-    public KeyValue? Find(string key) => Range(new RangeRequest { Key = ByteString.CopyFromUtf8(key) }).Kvs.SingleOrDefault();
+    /// <param name="key">One character for each byte.</param>
+    public KeyValue? Find(string key) =>
+        Range(new RangeRequest { Key = ByteString.CopyFrom(key, System.Text.Encoding.Latin1) }).Kvs.SingleOrDefault();
 
     public WriteResponse Put(ByteString? key, ByteString value)
     {
