@@ -108,8 +108,8 @@ program_sources() {
     case $program in
       paxos-node) echo node ;;
       paxosctl)
-        printf '%s\n' cli swarm/Paxos.Swarm{,.Rollout} node/Paxos.{Api,Backup,Protocol}
-        printf '%s\n' operator/Paxos.{Administration,Operator.Api,Operator.Planning,Kubernetes}
+        printf '%s\n' cli swarm/Paxos.Swarm{,.Rollout} node/Paxos.{Api,Backup,Primitives,Consensus,Store,Replication,Serving}
+        printf '%s\n' operator/Paxos.{Administration,Deployment,Operator.Planning,Kubernetes}
         ;;
       paxos-operator) printf '%s\n' operator node/Paxos.Api ;;
     esac

@@ -20,7 +20,7 @@ metadata:
     helm.sh/chart: paxos-operator-0.9.0
 ---
 # Source: paxos-operator/templates/crd.yaml
-# Generated from operator/Paxos.Operator.Api; do not edit. UPDATE_GOLDEN=1 regenerates it.
+# Generated from operator/Paxos.Deployment; do not edit. UPDATE_GOLDEN=1 regenerates it.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
@@ -7236,7 +7236,7 @@ spec:
           fieldPath: ".spec.inheritFrom"
 ---
 # Source: paxos-operator/templates/crd.yaml
-# Generated from operator/Paxos.Operator.Api; do not edit. UPDATE_GOLDEN=1 regenerates it.
+# Generated from operator/Paxos.Deployment; do not edit. UPDATE_GOLDEN=1 regenerates it.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:

@@ -4,7 +4,7 @@
 declare -rA PROJECT=([paxos-node]=node/Paxos.Node [paxosctl]=cli/Paxos.Cli [paxos-operator]=operator/Paxos.Operator)
 
 runtime_version() {
-  "$DOTNET" msbuild "$root/node/Paxos.Protocol" -getProperty:BundledNETCoreAppPackageVersion
+  "$DOTNET" msbuild "$root/node/Paxos.Primitives" -getProperty:BundledNETCoreAppPackageVersion
 }
 
 # Prints NAME/VERSION of each NuGet package in these programs. Grpc.Tools only generates code.

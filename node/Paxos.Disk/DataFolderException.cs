@@ -2,7 +2,7 @@ namespace Paxos.Disk;
 
 /// <summary>This node cannot use the data folder. The folder or the settings must be corrected; the disk is not at fault.</summary>
 /// <param name="message">Names the folder and the rule.</param>
-internal sealed class DataFolderException(string message, Exception? inner = null) : Exception(message, inner)
+public sealed class DataFolderException(string message, Exception? inner = null) : Exception(message, inner)
 {
     /// <summary>Whether a failure at startup can be fixed without a new disk: space is low, or the folder is misconfigured.</summary>
     public static bool AppliesTo(DiskException failure) => failure.Cause is DiskErrorCause.Space or DiskErrorCause.Folder;

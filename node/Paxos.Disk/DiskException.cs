@@ -7,7 +7,7 @@ namespace Paxos.Disk;
 /// </summary>
 /// <param name="operation">The system call, for example <c>fdatasync</c>.</param>
 /// <param name="text">The error in words, as <c>strerror(3)</c> gives it.</param>
-internal sealed class DiskException(string operation, string path, Errno errno, string text)
+public sealed class DiskException(string operation, string path, Errno errno, string text)
     : Exception($"{operation} of {path} failed: {NameOf(errno)} ({text}).")
 {
     public string Operation { get; } = operation;
@@ -37,7 +37,7 @@ internal sealed class DiskException(string operation, string path, Errno errno, 
 }
 
 /// <summary>Why a call to the disk has failed. It decides whether the node can continue, and which advice it gives when it exits.</summary>
-internal enum DiskErrorCause
+public enum DiskErrorCause
 {
     /// <summary>The device or its file system is broken. What the disk holds is not known any more.</summary>
     Disk = 0,
@@ -53,7 +53,7 @@ internal enum DiskErrorCause
 }
 
 /// <summary>The Linux error numbers that a disk call can end with, by the names of <c>errno(3)</c>.</summary>
-internal enum Errno
+public enum Errno
 {
     EPERM = 1,
     ENOENT = 2,

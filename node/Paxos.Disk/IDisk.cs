@@ -7,7 +7,7 @@ namespace Paxos.Disk;
 /// <remarks>
 /// Not safe for several threads at once. Every member throws <see cref="DiskException"/> when the disk fails.
 /// </remarks>
-internal interface IDisk
+public interface IDisk
 {
     /// <summary>The folder, for messages.</summary>
     public string Path { get; }
@@ -37,7 +37,7 @@ internal interface IDisk
 }
 
 /// <summary>An open file. Every member throws <see cref="DiskException"/> when the disk fails.</summary>
-internal interface IDiskFile : IDisposable
+public interface IDiskFile : IDisposable
 {
     /// <summary>The path that it was opened under, for messages.</summary>
     public string Path { get; }
@@ -67,7 +67,7 @@ internal interface IDiskFile : IDisposable
 }
 
 /// <summary>Calls to the disk whose failure need not terminate the process.</summary>
-internal static class DiskExtensions
+public static class DiskExtensions
 {
     /// <summary>Fills <paramref name="bytes"/>; false when the file ends before, or a sector cannot be read.</summary>
     public static bool TryRead(this IDiskFile file, long offset, Span<byte> bytes)

@@ -1,12 +1,12 @@
-using Paxos.Protocol;
-using Paxos.Protocol.Messages;
+using Paxos.Consensus.Messages;
+using Paxos.Primitives;
 
 namespace Paxos.Disk;
 
 /// <summary>
 /// Holds a Paxos role's outgoing messages back until the records that they depend on are durable (rule D1 in protocol.md).
 /// </summary>
-internal interface IDurabilityBarrier
+public interface IDurabilityBarrier
 {
     /// <summary>False while the disk write backlog is so large that the role should get no more work.</summary>
     public bool HasCapacity { get; }

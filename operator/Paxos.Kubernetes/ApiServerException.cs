@@ -5,7 +5,7 @@ using System.Text.Json.Nodes;
 namespace Paxos.Kubernetes;
 
 /// <summary>The API server rejected a request or did not respond.</summary>
-internal sealed class ApiServerException(string message, Exception? inner) : Exception(message, inner)
+public sealed class ApiServerException(string message, Exception? inner) : Exception(message, inner)
 {
     /// <summary>The HTTP status; null without a response.</summary>
     public HttpStatusCode? Code { get; private init; }

@@ -7,7 +7,7 @@ namespace Paxos.Kubernetes;
 /// <summary>A kind of object and its place in the API, from the <see cref="KubernetesEntityAttribute"/> of its type.</summary>
 /// <param name="Group">The API group; empty for the core group.</param>
 /// <param name="Plural">The name in paths.</param>
-internal sealed record EntityType(string Group, string Version, string Kind, string Plural)
+public sealed record EntityType(string Group, string Version, string Kind, string Plural)
 {
     public static EntityType Of<TEntity>()
         where TEntity : IKubernetesObject<V1ObjectMeta> => Of(typeof(TEntity));

@@ -14,7 +14,7 @@ namespace Paxos.Kubernetes;
 /// class's thousand methods: the same few methods here serve all kinds, support field managers, bookmarks and versions, and dispose
 /// streams.
 /// </summary>
-internal sealed class KubernetesApi(k8s.Kubernetes connection, TimeProvider time)
+public sealed class KubernetesApi(k8s.Kubernetes connection, TimeProvider time)
 {
     /// <summary>The media type of server-side apply.</summary>
     public const string ApplyPatch = "application/apply-patch+yaml";
@@ -170,7 +170,7 @@ internal sealed class KubernetesApi(k8s.Kubernetes connection, TimeProvider time
 
 /// <summary>One request to the API server.</summary>
 /// <param name="Path">The path, relative to the server.</param>
-internal sealed record ApiRequest(HttpMethod Method, EntityType Type, string Path)
+public sealed record ApiRequest(HttpMethod Method, EntityType Type, string Path)
 {
     /// <summary>The query parameters. Those with the value null are left out.</summary>
     public IReadOnlyList<(string Name, string? Value)> Query { get; init; } = [];

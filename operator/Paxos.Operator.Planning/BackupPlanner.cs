@@ -1,6 +1,6 @@
-using Paxos.Operator.Api.Resource;
+using Paxos.Deployment.Resource;
 using Paxos.Operator.Planning.Reporting;
-using static Paxos.Operator.Api.Resource.PaxosBackupStatus;
+using static Paxos.Deployment.Resource.PaxosBackupStatus;
 
 namespace Paxos.Operator.Planning;
 

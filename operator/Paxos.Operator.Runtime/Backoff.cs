@@ -2,7 +2,7 @@ namespace Paxos.Operator.Runtime;
 
 /// <summary>Exponential backoff with jitter for consecutive failures.</summary>
 /// <param name="Base">The delay after the first failure.</param>
-internal sealed record Backoff(TimeSpan Base, TimeSpan Max)
+public sealed record Backoff(TimeSpan Base, TimeSpan Max)
 {
     /// <summary>
     /// Returns the delay. It doubles with each failure up to <see cref="Max"/>, and is shortened by up to 20%, so that simultaneous

@@ -4,7 +4,7 @@ namespace Paxos.Operator.Runtime;
 /// Whether this replica of the operator holds the Kubernetes Lease, and so may write to the API server. <c>LeaseElection</c> sets it, and
 /// every write checks it. It is unrelated to the leader of a Paxos cluster.
 /// </summary>
-internal sealed class Leadership(OperatorSettings settings, TimeProvider time)
+public sealed class Leadership(OperatorSettings settings, TimeProvider time)
 {
     private long renewedAt;
     private volatile bool isLeading;

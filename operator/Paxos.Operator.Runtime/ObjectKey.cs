@@ -5,7 +5,7 @@ namespace Paxos.Operator.Runtime;
 
 /// <summary>Identifies an object of a kind.</summary>
 /// <param name="Namespace">The namespace; empty for an object without one.</param>
-internal readonly record struct ObjectKey(string Namespace, string Name)
+public readonly record struct ObjectKey(string Namespace, string Name)
 {
     public static ObjectKey Of(IKubernetesObject<V1ObjectMeta> entity) =>
         new(entity.Metadata.NamespaceProperty ?? "", entity.Metadata.Name);

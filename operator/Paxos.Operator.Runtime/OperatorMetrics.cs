@@ -2,6 +2,7 @@ using System.Collections.Concurrent;
 using System.Net;
 using Paxos.Api.Text;
 using Paxos.Kubernetes;
+
 using Labels = (string Name, string Value)[];
 
 namespace Paxos.Operator.Runtime;
@@ -10,7 +11,7 @@ namespace Paxos.Operator.Runtime;
 /// Counters and gauges in Prometheus' text format. Labels are kinds, verbs, codes and results, so their number is bounded. Only
 /// info metrics name objects, and only while those exist. Thread-safe.
 /// </summary>
-internal sealed class OperatorMetrics
+public sealed class OperatorMetrics
 {
     // Arrays are equal only to themselves, so the keys have the labels as text.
     private readonly ConcurrentDictionary<string, Sample> counters = new();

@@ -1,7 +1,7 @@
 namespace Paxos.Operator.Runtime;
 
 /// <summary>The settings of the runtime. The defaults are for production.</summary>
-internal sealed record OperatorSettings
+public sealed record OperatorSettings
 {
     /// <summary>
     /// The field manager name and the source of events. All installations share it, because server-side apply would not remove an obsolete

@@ -1,8 +1,8 @@
 using Paxos.Administration.Failures;
 using Paxos.Administration.Security;
 using Paxos.Administration.Tls;
+using Paxos.Deployment.Resource;
 using Paxos.Node.Protos;
-using Paxos.Operator.Api.Resource;
 
 namespace Paxos.Swarm.Rollout;
 

@@ -1,13 +1,13 @@
 using Paxos.Administration.Failures;
 using Paxos.Administration.Reporting;
-using Paxos.Operator.Api.Resource;
+using Paxos.Deployment.Resource;
 using Paxos.Swarm.Rollout.Docker;
 using Paxos.Swarm.Rollout.Planning;
 
 namespace Paxos.Swarm.Rollout;
 
 /// <summary><c>swarm generate</c>: the services for <c>docker stack deploy</c>, and the TLS folder that they refer to.</summary>
-internal static class GeneratedStack
+public static class GeneratedStack
 {
     /// <summary>Needs no Docker. But on a manager the file keeps what the stack has, so as not to lock or open it.</summary>
     /// <exception cref="CommandFailure">The resource or the folder is refused.</exception>

@@ -3,10 +3,10 @@ using Grpc.Core;
 using Paxos.Administration.Connections;
 using Paxos.Administration.Security;
 using Paxos.Api.Status;
+using Paxos.Deployment;
+using Paxos.Deployment.Certificates;
+using Paxos.Deployment.Nodes;
 using Paxos.Node.Protos;
-using Paxos.Operator.Api;
-using Paxos.Operator.Api.Certificates;
-using Paxos.Operator.Api.Nodes;
 using Paxos.Swarm.Rollout.Docker;
 
 namespace Paxos.Swarm.Rollout;

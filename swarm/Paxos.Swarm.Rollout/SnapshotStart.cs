@@ -6,8 +6,8 @@ using Paxos.Administration.Failures;
 using Paxos.Administration.Reporting;
 using Paxos.Api.Backups;
 using Paxos.Api.Network;
+using Paxos.Deployment.Nodes;
 using Paxos.Node.Protos;
-using Paxos.Operator.Api.Nodes;
 using Paxos.Swarm.Rollout.Docker;
 using Paxos.Swarm.Rollout.Planning;
 

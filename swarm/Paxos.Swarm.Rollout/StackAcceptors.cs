@@ -1,7 +1,7 @@
 using Paxos.Administration.Failures;
 using Paxos.Administration.Reconfiguring;
+using Paxos.Deployment.Nodes;
 using Paxos.Node.Protos;
-using Paxos.Operator.Api.Nodes;
 using Paxos.Swarm.Rollout.Docker;
 using Paxos.Swarm.Rollout.Planning;
 using static Paxos.Swarm.Rollout.Planning.AcceptorChanges;

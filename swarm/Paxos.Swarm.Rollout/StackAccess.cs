@@ -7,11 +7,11 @@ using Paxos.Swarm.Rollout.Planning;
 namespace Paxos.Swarm.Rollout;
 
 /// <summary>The values of <c>--tls-folder</c> and <c>--user</c>.</summary>
-internal sealed record AccessOptions(string? Folder, Credentials? Credentials = null);
+public sealed record AccessOptions(string? Folder, Credentials? Credentials = null);
 
 /// <summary>Finds the folder with a stack's certificates, and connects with them. A plaintext stack needs none.</summary>
 /// <param name="file">The resource file. The TLS folder defaults to STACK.tls beside it, or in the working folder for "-".</param>
-internal sealed class StackAccess(string stack, AccessOptions options, string file = "-")
+public sealed class StackAccess(string stack, AccessOptions options, string file = "-")
 {
     private TlsFolder? folder;
 

@@ -1,8 +1,8 @@
 using System.Diagnostics;
 using Paxos.Administration.Connections;
 using Paxos.Administration.Failures;
-using Paxos.Operator.Api.Quotas;
-using Paxos.Operator.Api.Resource;
+using Paxos.Deployment.Quotas;
+using Paxos.Deployment.Resource;
 using Paxos.Swarm.Rollout.Docker;
 
 namespace Paxos.Swarm.Rollout;
@@ -11,7 +11,7 @@ namespace Paxos.Swarm.Rollout;
 /// Sends a deployment's administrative requests to a cluster on Docker Swarm: those that make its users and key-prefix quotas match the
 /// PaxosCluster file (the resource). It retries while the nodes start.
 /// </summary>
-internal sealed class StackCalls(RolloutContext context, StackAccess access, SwarmHosts hosts, TimeSpan timeout)
+public sealed class StackCalls(RolloutContext context, StackAccess access, SwarmHosts hosts, TimeSpan timeout)
 {
     private static readonly TimeSpan PauseAfterFailure = TimeSpan.FromMilliseconds(250);
 

@@ -6,9 +6,9 @@ using Paxos.Administration.Connections;
 using Paxos.Administration.Failures;
 using Paxos.Administration.Security;
 using Paxos.Administration.Tls;
-using Paxos.Operator.Api;
-using Paxos.Operator.Api.Nodes;
-using Paxos.Operator.Api.Resource;
+using Paxos.Deployment;
+using Paxos.Deployment.Nodes;
+using Paxos.Deployment.Resource;
 using Paxos.Swarm.Rollout.Docker;
 using Paxos.Swarm.Rollout.Planning;
 

@@ -2,9 +2,9 @@ using Grpc.Core;
 using Paxos.Administration.Failures;
 using Paxos.Administration.Reporting;
 using Paxos.Administration.Tls;
+using Paxos.Deployment.Nodes;
+using Paxos.Deployment.Resource;
 using Paxos.Node.Protos;
-using Paxos.Operator.Api.Nodes;
-using Paxos.Operator.Api.Resource;
 using Paxos.Swarm.Rollout.Docker;
 using Paxos.Swarm.Rollout.Planning;
 

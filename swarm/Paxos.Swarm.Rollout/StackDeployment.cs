@@ -1,6 +1,6 @@
 using System.Diagnostics;
 using Paxos.Administration.Failures;
-using Paxos.Operator.Api.Resource;
+using Paxos.Deployment.Resource;
 using Paxos.Swarm.Rollout.Docker;
 using Paxos.Swarm.Rollout.Planning;
 
@@ -11,7 +11,7 @@ namespace Paxos.Swarm.Rollout;
 /// <c>renew</c> and <c>recover</c>. Swarm has no operator, so this does an operator's work once: it observes, plans, acts and verifies.
 /// </summary>
 /// <param name="timeout">The longest time to wait for each node.</param>
-internal sealed class StackDeployment(
+public sealed class StackDeployment(
     RolloutContext context, PaxosCluster resource, StackAccess access, DeploymentOptions options, TimeSpan timeout)
 {
     private readonly DockerCli docker = DockerCli.FromEnvironment(context.ReadVariable);
@@ -179,5 +179,5 @@ internal sealed class StackDeployment(
 /// <param name="Cluster">The resource with its defaults filled in.</param>
 /// <param name="Plan">The steps, as lines for the user.</param>
 /// <param name="Services">The services once the store serves; null after a dry run. One may still lack a host.</param>
-internal sealed record DeploymentResult(
+public sealed record DeploymentResult(
     PaxosCluster Cluster, SwarmHosts Hosts, IReadOnlyList<string> Plan, IReadOnlyList<StackService>? Services = null);

@@ -1,14 +1,13 @@
 using Paxos.Administration.Connections;
 using Paxos.Administration.Failures;
 using Paxos.Administration.Security;
-using Paxos.Operator.Api;
-using Paxos.Operator.Api.Nodes;
+using Paxos.Deployment.Nodes;
 using Paxos.Swarm.Rollout.Docker;
 
 namespace Paxos.Swarm.Rollout;
 
 /// <summary>Finds the way to a stack's own client nodes: their published ports, or else a tunnel through a node on this host.</summary>
-internal static class StackEndpoints
+public static class StackEndpoints
 {
     public const string NoWay = "no client port is published, and this host has no node to connect through. Use "
         + "a manager that has one, or set spec.publish.clientFrom and deploy";

@@ -5,15 +5,15 @@ using Paxos.Administration.Failures;
 using Paxos.Administration.Reconfiguring;
 using Paxos.Administration.Reporting;
 using Paxos.Api.Status;
+using Paxos.Deployment.Nodes;
 using Paxos.Node.Protos;
-using Paxos.Operator.Api.Nodes;
 using Paxos.Swarm.Rollout.Docker;
 using Paxos.Swarm.Rollout.Planning;
 
 namespace Paxos.Swarm.Rollout;
 
 /// <summary>Queries and administers the nodes of a Swarm stack through its client nodes, which serve the etcd API.</summary>
-internal sealed class StackMembers : IDisposable
+public sealed class StackMembers : IDisposable
 {
     private static readonly TimeSpan ConnectionTimeout = TimeSpan.FromSeconds(5);
     private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(500);
@@ -54,7 +54,7 @@ internal sealed class StackMembers : IDisposable
 
     private StoreConnection Connection => connection ?? OwnConnection;
 
-    public async Task<LeaderResponse> AskLeaderAsync(CancellationToken cancellationToken)
+    internal async Task<LeaderResponse> AskLeaderAsync(CancellationToken cancellationToken)
     {
         try
         {
@@ -67,7 +67,7 @@ internal sealed class StackMembers : IDisposable
     }
 
     /// <summary>Asks a client node whether the store serves.</summary>
-    public async Task<ClusterHealth> ReadHealthAsync(CancellationToken cancellationToken)
+    internal async Task<ClusterHealth> ReadHealthAsync(CancellationToken cancellationToken)
     {
         if (!isOwn)
         {
@@ -92,7 +92,7 @@ internal sealed class StackMembers : IDisposable
     /// Asks for a node's state. Where there is no way to the cluster, Swarm's health check decides, and a leader transfers its leadership
     /// only while it shuts down.
     /// </summary>
-    public async Task<NodeState> ReadNodeAsync(StackService service, CancellationToken cancellationToken) =>
+    internal async Task<NodeState> ReadNodeAsync(StackService service, CancellationToken cancellationToken) =>
         await ReadStatusAsync(service.Node, cancellationToken) is { } status
             ? new(status.Ready, status.IsLeading, status.Reason)
             : new(!isOwn && service.Task.Runs ? true : null, IsLeader: false, Failure!);

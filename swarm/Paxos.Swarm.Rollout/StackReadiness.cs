@@ -3,7 +3,7 @@ using System.Text;
 using Paxos.Administration.Connections;
 using Paxos.Administration.Failures;
 using Paxos.Administration.Reporting;
-using Paxos.Operator.Api.Nodes;
+using Paxos.Deployment.Nodes;
 using Paxos.Swarm.Rollout.Docker;
 using Paxos.Swarm.Rollout.Planning;
 

@@ -1,13 +1,13 @@
 using Paxos.Administration.Failures;
 using Paxos.Api.Status;
-using Paxos.Operator.Api.Nodes;
+using Paxos.Deployment.Nodes;
 using Paxos.Swarm.Rollout.Docker;
 using Paxos.Swarm.Rollout.Planning;
 
 namespace Paxos.Swarm.Rollout;
 
 /// <summary>Finds out whether a stack replicates another cluster, its source.</summary>
-internal static class StackReplica
+public static class StackReplica
 {
     public static bool NamesSource(IEnumerable<StackService> services) =>
         services.Any(service => service.Variables.Contains(NodeStart.SourceVariable));

@@ -1,5 +1,5 @@
 using Paxos.Administration.Failures;
-using Paxos.Operator.Api.Nodes;
+using Paxos.Deployment.Nodes;
 using Paxos.Swarm.Rollout.Docker;
 using Paxos.Swarm.Rollout.Planning;
 

@@ -1,13 +1,13 @@
 using Paxos.Administration.Failures;
-using Paxos.Operator.Api;
-using Paxos.Operator.Api.Nodes;
+using Paxos.Deployment;
+using Paxos.Deployment.Nodes;
 using Paxos.Swarm.Rollout.Docker;
 using Paxos.Swarm.Rollout.Planning;
 
 namespace Paxos.Swarm.Rollout;
 
 /// <summary>Upgrades the nodes of a stack to another image, one by one.</summary>
-internal sealed class StackUpgrade(RolloutContext context, DockerCli docker, string stack, StackAccess access, string image)
+public sealed class StackUpgrade(RolloutContext context, DockerCli docker, string stack, StackAccess access, string image)
     : IRollingUpdateTarget
 {
     private string pinnedImage = "";

@@ -4,14 +4,14 @@ using Paxos.Administration.Connections;
 using Paxos.Administration.Failures;
 using Paxos.Administration.Reporting;
 using Paxos.Administration.Security;
-using Paxos.Operator.Api.Access;
-using Paxos.Operator.Api.Resource;
+using Paxos.Deployment.Access;
+using Paxos.Deployment.Resource;
 using Paxos.Swarm.Rollout.Docker;
 
 namespace Paxos.Swarm.Rollout;
 
 /// <summary>Reconciles a stack's users and roles with the resource, authenticating with root's certificate.</summary>
-internal sealed class StackUsers(RolloutContext context, PaxosCluster cluster, StackAccess access, StackCalls calls)
+public sealed class StackUsers(RolloutContext context, PaxosCluster cluster, StackAccess access, StackCalls calls)
 {
     public const string RootFile = "root-password";
     public const string Folder = "passwords";

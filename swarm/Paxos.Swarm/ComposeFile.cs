@@ -1,15 +1,15 @@
 using System.Globalization;
 using System.Text.Json.Nodes;
-using Paxos.Operator.Api;
-using Paxos.Operator.Api.Nodes;
-using Paxos.Operator.Api.Resource;
-using Paxos.Operator.Api.Yaml;
-using static Paxos.Operator.Api.JsonNodes;
+using Paxos.Deployment;
+using Paxos.Deployment.Nodes;
+using Paxos.Deployment.Resource;
+using Paxos.Deployment.Yaml;
+using static Paxos.Deployment.JsonNodes;
 
 namespace Paxos.Swarm;
 
 /// <summary>Writes a stack as the file that <c>docker stack deploy</c> reads.</summary>
-internal static class ComposeFile
+public static class ComposeFile
 {
     /// <summary>The stack's own network, by which the nodes reach each other.</summary>
     public const string Network = "nodes";

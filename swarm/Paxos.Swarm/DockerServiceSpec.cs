@@ -1,11 +1,11 @@
 using System.Text.Json.Nodes;
-using Paxos.Operator.Api;
-using Paxos.Operator.Api.Nodes;
+using Paxos.Deployment;
+using Paxos.Deployment.Nodes;
 
 namespace Paxos.Swarm;
 
 /// <summary>Builds the spec that <c>docker service inspect</c> should show for a planned service, to compare with the real one.</summary>
-internal static class DockerServiceSpec
+public static class DockerServiceSpec
 {
     /// <summary>The label by which Docker knows a stack's services.</summary>
     public const string StackLabel = "com.docker.stack.namespace";

@@ -1,7 +1,7 @@
 namespace Paxos.Swarm;
 
 /// <summary>Parses and compares image references, which may have a tag, a digest, or only an image ID.</summary>
-internal static class ImageName
+public static class ImageName
 {
     private const string IdPrefix = "sha256:";
     private const string DefaultTag = "latest";

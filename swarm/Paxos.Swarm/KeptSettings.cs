@@ -1,6 +1,6 @@
 using System.Globalization;
 using System.Text.Json.Nodes;
-using Paxos.Operator.Api.Nodes;
+using Paxos.Deployment.Nodes;
 
 namespace Paxos.Swarm;
 
@@ -10,7 +10,7 @@ namespace Paxos.Swarm;
 /// acceptor (a voting member) that rejoined, its join-only flag (like etcd's <c>--initial-cluster-state=existing</c>), and the list of
 /// acceptors with which the node was started. Resetting them would restart the node, possibly on an obsolete volume.
 /// </remarks>
-internal static class KeptSettings
+public static class KeptSettings
 {
     public const string JoinOnly = "PAXOS_JOIN_ONLY";
 

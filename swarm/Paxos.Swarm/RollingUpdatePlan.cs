@@ -1,18 +1,18 @@
-using Paxos.Operator.Api.Nodes;
+using Paxos.Deployment.Nodes;
 
 namespace Paxos.Swarm;
 
 /// <summary>A node of a running stack.</summary>
 /// <param name="IsCurrent">Whether its service is up to date.</param>
 /// <param name="Runs">Whether its container runs and is healthy.</param>
-internal sealed record RunningNode(string Name, string Role, bool IsCurrent, bool Runs, bool IsReady, bool IsLeader)
+public sealed record RunningNode(string Name, string Role, bool IsCurrent, bool Runs, bool IsReady, bool IsLeader)
 {
     /// <summary>Whether it reports that it is not ready, in a cluster that did not serve. Its restart then costs nothing.</summary>
     public bool IsIdle { get; init; }
 }
 
 /// <summary>The next step of a rolling update.</summary>
-internal abstract record RollingUpdateStep
+public abstract record RollingUpdateStep
 {
     /// <summary>Every node is up to date and ready.</summary>
     public sealed record Finish : RollingUpdateStep;
@@ -32,7 +32,7 @@ internal abstract record RollingUpdateStep
 /// client nodes. It replaces one node at a time, and only while every other node is ready, so that no quorum is lost. It is pure and has no
 /// state, so an update that was interrupted continues where it stopped.
 /// </summary>
-internal static class RollingUpdatePlan
+public static class RollingUpdatePlan
 {
     private static readonly string[] RoleOrder = [NodeNames.Learner, NodeNames.Acceptor, NodeNames.Proposer, NodeNames.Client];
 
@@ -87,7 +87,7 @@ internal static class RollingUpdatePlan
 /// Spreads the nodes of one role over the hosts. Swarm's own placement preferences only spread the containers of one service, and each node
 /// is a service of its own: Swarm puts it where the fewest containers of any kind are, such as on a host that has just come back.
 /// </summary>
-internal static class Spreading
+public static class Spreading
 {
     /// <summary>The hosts that should not take a node, because another host has fewer nodes of its role.</summary>
     /// <param name="hosts">Hosts that may run the node.</param>

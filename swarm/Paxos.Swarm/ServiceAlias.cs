@@ -1,4 +1,4 @@
-using Paxos.Operator.Api.Nodes;
+using Paxos.Deployment.Nodes;
 
 namespace Paxos.Swarm;
 
@@ -6,7 +6,7 @@ namespace Paxos.Swarm;
 /// A client node's name in DNS that no other stack has, for applications on several networks. Docker's own such name has an underscore,
 /// which many clients refuse.
 /// </summary>
-internal static class ServiceAlias
+public static class ServiceAlias
 {
     private const string ClientUrls = "PAXOS_ADVERTISE_CLIENT_URLS";
     private const string ClientPorts = "PAXOS_CLIENT_PORTS";

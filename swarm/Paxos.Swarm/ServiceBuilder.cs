@@ -1,6 +1,6 @@
-using Paxos.Operator.Api;
-using Paxos.Operator.Api.Nodes;
-using Paxos.Operator.Api.Resource;
+using Paxos.Deployment;
+using Paxos.Deployment.Nodes;
+using Paxos.Deployment.Resource;
 
 namespace Paxos.Swarm;
 

@@ -6,13 +6,13 @@ namespace Paxos.Swarm;
 /// <summary>A field of a running service that differs from what the resource wants.</summary>
 /// <param name="Field">The name of a node's variable, or Docker's name, such as <c>Resources.Limits.MemoryBytes</c>.</param>
 /// <param name="Restarts">Whether Swarm replaces the container when the field changes.</param>
-internal sealed record ServiceDifference(string Field, bool Restarts);
+public sealed record ServiceDifference(string Field, bool Restarts);
 
 /// <summary>
 /// Compares a running service with the one that the resource wants, as Swarm does: every field counts, also one that was added by hand. The
 /// image is compared by <see cref="ImageName"/> instead.
 /// </summary>
-internal static class ServiceComparison
+public static class ServiceComparison
 {
     /// <summary>The service's label with the image that the stack file named.</summary>
     public const string StackImageLabel = "com.docker.stack.image";

@@ -1,11 +1,11 @@
-using Paxos.Operator.Api;
-using Paxos.Operator.Api.Nodes;
-using Paxos.Operator.Api.Resource;
+using Paxos.Deployment;
+using Paxos.Deployment.Nodes;
+using Paxos.Deployment.Resource;
 
 namespace Paxos.Swarm;
 
 /// <summary>The desired Swarm service of one node. The constants apply to all services.</summary>
-internal sealed record ServicePlan
+public sealed record ServicePlan
 {
     /// <summary>The service's label that names the image when the container runs it by its id.</summary>
     public const string ImageLabel = "paxos.dev/image";
@@ -107,7 +107,7 @@ internal sealed record ServicePlan
 
 /// <summary>A port of the container that is open on the host.</summary>
 /// <param name="Mode"><c>host</c>: on the node's own host; <c>ingress</c>: on every host.</param>
-internal sealed record PublishedPort(int Target, int Published, string Mode);
+public sealed record PublishedPort(int Target, int Published, string Mode);
 
 /// <summary>
 /// Checks liveness, not readiness: Docker kills a container that it calls unhealthy, and a node that waits for a quorum must not be killed.
@@ -120,7 +120,7 @@ internal sealed record PublishedPort(int Target, int Published, string Mode);
 /// <param name="StartInterval">
 /// The interval until the first success; null if Docker has no such setting. The name in DNS waits for that first check.
 /// </param>
-internal sealed record LivenessCheck(TimeSpan Interval, TimeSpan? StartInterval)
+public sealed record LivenessCheck(TimeSpan Interval, TimeSpan? StartInterval)
 {
     public const int Retries = 3;
 

@@ -1,12 +1,12 @@
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
-using Paxos.Operator.Api.Nodes;
-using Paxos.Operator.Api.Resource;
+using Paxos.Deployment.Nodes;
+using Paxos.Deployment.Resource;
 
 namespace Paxos.Swarm;
 
 /// <summary>A node's stage in the migration from plaintext to TLS. Only <see cref="Moving"/> can talk to nodes of every stage.</summary>
-internal enum TlsStage
+public enum TlsStage
 {
     Off,
 
@@ -22,7 +22,7 @@ internal enum TlsStage
 /// <param name="Setting">The node's setting that names the file, which is also its name in the container.</param>
 /// <param name="Name">The secret's name. A secret cannot change, so other content must have another name.</param>
 /// <param name="File">Where Docker's client reads it; null for a secret that the user has created.</param>
-internal sealed record ServiceSecret(string Setting, string Name, string? File)
+public sealed record ServiceSecret(string Setting, string Name, string? File)
 {
     public string Path => $"/run/secrets/{Setting}";
 
@@ -37,7 +37,7 @@ internal sealed record ServiceSecret(string Setting, string Name, string? File)
 /// Adds TLS secrets and environment variables to a node's Docker Swarm service, and reads a running service's migration stage back from
 /// those variables.
 /// </summary>
-internal static partial class ServiceTls
+public static partial class ServiceTls
 {
     public const string PeerCertificate = "peer-cert-file";
 

@@ -1,14 +1,14 @@
 using System.Globalization;
-using Paxos.Operator.Api.Nodes;
-using Paxos.Operator.Api.Reading;
-using Paxos.Operator.Api.Resource;
-using Paxos.Operator.Api.Validation;
+using Paxos.Deployment.Nodes;
+using Paxos.Deployment.Reading;
+using Paxos.Deployment.Resource;
+using Paxos.Deployment.Validation;
 
 namespace Paxos.Swarm;
 
 /// <summary>Generates a Swarm stack from a PaxosCluster. Pure: equal resources give equal stacks, byte for byte.</summary>
 /// <remarks>Certificates are files, so the caller adds them with <see cref="ServiceTls"/>.</remarks>
-internal static class StackGenerator
+public static class StackGenerator
 {
     private static readonly IReadOnlyDictionary<string, int> NoWebPorts = new Dictionary<string, int>();
 
@@ -56,7 +56,7 @@ internal static class StackGenerator
 /// <param name="Services">Empty if the resource needs something that Swarm does not support; the findings then have errors.</param>
 /// <param name="NetworkOptions">All supported driver options of the network. A null value means that the option is unset.</param>
 /// <param name="Findings">Errors, and warnings about fields that have no effect in Swarm.</param>
-internal sealed record StackPlan(
+public sealed record StackPlan(
     string Cluster,
     IReadOnlyList<ServicePlan> Services,
     IReadOnlyList<(string Name, string? Value)> NetworkOptions,

@@ -1,7 +1,7 @@
-using Paxos.Operator.Api;
-using Paxos.Operator.Api.Nodes;
-using Paxos.Operator.Api.Reading;
-using Paxos.Operator.Api.Resource;
+using Paxos.Deployment;
+using Paxos.Deployment.Nodes;
+using Paxos.Deployment.Reading;
+using Paxos.Deployment.Resource;
 
 namespace Paxos.Swarm;
 
@@ -9,7 +9,7 @@ namespace Paxos.Swarm;
 /// The labels that record a stack's defaults, TLS and users. Volumes get them too, because nothing else is left of a stack that was
 /// deployed from a generated file and removed.
 /// </summary>
-internal static class StackMarks
+public static class StackMarks
 {
     public static IReadOnlyList<string> Names { get; } = [ClusterDefaults.Mark, SecurityRecord.Mark];
 

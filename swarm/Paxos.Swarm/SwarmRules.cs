@@ -1,7 +1,7 @@
-using Paxos.Operator.Api;
-using Paxos.Operator.Api.Nodes;
-using Paxos.Operator.Api.Resource;
-using Paxos.Operator.Api.Validation;
+using Paxos.Deployment;
+using Paxos.Deployment.Nodes;
+using Paxos.Deployment.Resource;
+using Paxos.Deployment.Validation;
 
 namespace Paxos.Swarm;
 
@@ -9,7 +9,7 @@ namespace Paxos.Swarm;
 /// Finds PaxosCluster fields that Docker Swarm does not support. Such a field is an error if there is an alternative field or the stack
 /// would not run, and a warning otherwise.
 /// </summary>
-internal sealed class SwarmRules(PaxosCluster cluster)
+public sealed class SwarmRules(PaxosCluster cluster)
 {
     private const string PlacementRule = "swarm-pin";
     private const string IgnoredRule = "swarm-ignores";

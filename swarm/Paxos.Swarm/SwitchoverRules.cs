@@ -1,5 +1,5 @@
-using Paxos.Operator.Api.Resource;
-using Paxos.Operator.Api.Validation;
+using Paxos.Deployment.Resource;
+using Paxos.Deployment.Validation;
 
 namespace Paxos.Swarm;
 

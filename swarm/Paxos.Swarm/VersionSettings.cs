@@ -1,9 +1,9 @@
-using Paxos.Operator.Api.Nodes;
+using Paxos.Deployment.Nodes;
 
 namespace Paxos.Swarm;
 
 /// <summary>Adapts a node's settings to its version, because a node refuses to start with a setting that it does not know.</summary>
-internal static class VersionSettings
+public static class VersionSettings
 {
     public static readonly string InsecureVariable = NodeImage.VariableOf(NodeSettings.Insecure);
     public static readonly string PublicPagesVariable = NodeImage.VariableOf("public-pages");

@@ -4,10 +4,10 @@ using Paxos.Chaos.Faults;
 using Paxos.Chaos.Machine;
 using Paxos.Linearizability.Etcd;
 using Paxos.Linearizability.Text;
+using Paxos.Primitives;
 using Paxos.Processes;
 using Paxos.Processes.Isolation;
 using Paxos.Processes.Load;
-using Paxos.Protocol;
 
 namespace Paxos.Chaos;
 

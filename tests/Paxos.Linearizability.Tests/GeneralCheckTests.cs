@@ -1,7 +1,7 @@
 using Paxos.Linearizability.General;
 using Paxos.Linearizability.Models;
 using Paxos.Linearizability.Text;
-using Paxos.Protocol;
+using Paxos.Primitives;
 
 namespace Paxos.Linearizability.Tests;
 

@@ -1,5 +1,5 @@
 using Paxos.Linearizability.Text;
-using Paxos.Protocol;
+using Paxos.Primitives;
 
 namespace Paxos.Linearizability.Tests;
 

@@ -1,9 +1,9 @@
 using System.Globalization;
 using System.Text;
 using Paxos.Linearizability.Models;
-using Paxos.Protocol;
-using Paxos.Protocol.Store;
-using Paxos.Protocol.Store.Engine;
+using Paxos.Primitives;
+using Paxos.Store;
+using Paxos.Store.Engine;
 using Paxos.Testing.Store;
 
 namespace Paxos.Linearizability;

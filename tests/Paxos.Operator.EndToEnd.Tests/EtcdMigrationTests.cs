@@ -1,4 +1,4 @@
-using Paxos.Operator.Api.Certificates;
+using Paxos.Deployment.Certificates;
 using Paxos.Operator.EndToEnd.Tests.Clusters;
 using Paxos.Operator.EndToEnd.Tests.Testbeds;
 using Paxos.Processes;

@@ -1,7 +1,7 @@
 using System.Text.Json.Nodes;
 using Paxos.ControlPlane.Client;
+using Paxos.Deployment.Certificates;
 using Paxos.Node.Protos.Etcd;
-using Paxos.Operator.Api.Certificates;
 using Paxos.Operator.EndToEnd.Tests.Clusters;
 using Paxos.Operator.EndToEnd.Tests.Testbeds;
 using Paxos.Processes;

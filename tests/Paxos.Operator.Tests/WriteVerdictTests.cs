@@ -7,7 +7,6 @@ using Paxos.Node.Tests.Cli;
 using Paxos.Node.Tests.ClientApi.Etcd;
 using Paxos.Node.Tests.Disk;
 using Paxos.Node.Tests.Observability.Pages;
-using Paxos.Operator.Planning.Observing;
 using Paxos.Operator.Tests.Planning;
 using Paxos.Processes;
 using Xunit.Abstractions;

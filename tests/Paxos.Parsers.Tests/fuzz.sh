@@ -39,7 +39,7 @@ work=$root/artifacts/fuzz
 rm -rf "$work/program"
 mkdir -p "$work"
 cp -r "$built" "$work/program"
-"$DOTNET" "$built/$program" instrument "$work"/program/{Paxos.Protocol,Paxos.Api,Paxos.Disk,paxos-node,paxosctl}.dll
+"$DOTNET" "$built/$program" instrument "$work"/program/{Paxos.{Primitives,Consensus,Store,Replication,Serving,Api,Disk},paxos-node,paxosctl}.dll
 
 # The runtime is no program that AFL++ has compiled, and a failure is an exception: neither core dumps nor the machine's settings matter.
 export AFL_SKIP_BIN_CHECK=1 AFL_I_DONT_CARE_ABOUT_MISSING_CRASHES=1 AFL_SKIP_CPUFREQ=1 AFL_NO_AFFINITY=1 AFL_NO_UI=1 AFL_AUTORESUME=1

@@ -1,7 +1,7 @@
 using Google.Protobuf;
 using Paxos.Node.Protos;
-using Paxos.Protocol.Store;
-using KeyValue = Paxos.Protocol.Store.KeyValue;
+using Paxos.Store;
+using KeyValue = Paxos.Store.KeyValue;
 
 namespace Paxos.Processes;
 

@@ -4,7 +4,7 @@ using Grpc.Net.Client;
 using Paxos.Administration.Security;
 using Paxos.Node.Protos;
 using Paxos.Processes.Load;
-using Paxos.Protocol.Store;
+using Paxos.Store;
 
 namespace Paxos.Processes;
 
@@ -19,7 +19,7 @@ internal sealed class StoreClient : IRoute, IDisposable
     private readonly int port;
     private readonly TimeSpan callTimeout;
     private readonly ClientTls? tls;
-    private readonly Store.StoreClient store;
+    private readonly Node.Protos.Store.StoreClient store;
 
     /// <summary>A client of a client node; connects with the first call.</summary>
     /// <param name="host">The client node's host.</param>
@@ -42,7 +42,7 @@ internal sealed class StoreClient : IRoute, IDisposable
             InitialReconnectBackoff = TimeSpan.FromMilliseconds(50),
             MaxReconnectBackoff = TimeSpan.FromMilliseconds(200),
         });
-        store = new Store.StoreClient(Channel);
+        store = new Node.Protos.Store.StoreClient(Channel);
     }
 
     /// <summary>Longer than the cluster needs to find a new leader on a busy machine.</summary>

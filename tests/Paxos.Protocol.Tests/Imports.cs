@@ -1,7 +1,7 @@
-using Paxos.Protocol.Encoding;
-using Paxos.Protocol.Sessions;
-using Paxos.Protocol.Store;
-using Paxos.Protocol.Store.Engine;
+using Paxos.Primitives.Encoding;
+using Paxos.Serving.Sessions;
+using Paxos.Store;
+using Paxos.Store.Engine;
 
 namespace Paxos.Protocol.Tests;
 

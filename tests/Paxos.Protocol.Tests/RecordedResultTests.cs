@@ -1,7 +1,8 @@
 using System.IO.Hashing;
-using Paxos.Protocol.Log;
-using Paxos.Protocol.Sessions;
-using Paxos.Protocol.Store;
+using Paxos.Consensus.Log;
+using Paxos.Primitives;
+using Paxos.Serving.Sessions;
+using Paxos.Store;
 using Paxos.Testing.Store;
 using static Paxos.Testing.Roles.RoleFixture;
 using static Paxos.Testing.Store.StoreTexts;

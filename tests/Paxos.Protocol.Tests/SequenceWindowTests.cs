@@ -1,4 +1,4 @@
-using Paxos.Protocol.Sessions;
+using Paxos.Serving.Sessions;
 
 namespace Paxos.Protocol.Tests;
 

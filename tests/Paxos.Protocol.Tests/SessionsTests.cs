@@ -1,6 +1,7 @@
-using Paxos.Protocol.Encoding;
-using Paxos.Protocol.Log;
-using Paxos.Protocol.Sessions;
+using Paxos.Consensus.Log;
+using Paxos.Primitives;
+using Paxos.Primitives.Encoding;
+using Paxos.Serving.Sessions;
 using Paxos.Testing.Store;
 
 namespace Paxos.Protocol.Tests;

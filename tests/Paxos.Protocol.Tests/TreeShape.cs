@@ -1,6 +1,7 @@
-using Paxos.Protocol.Store.Engine;
-using Paxos.Protocol.Store.Tree;
-using Paxos.Protocol.Store.Versions;
+using Paxos.Primitives;
+using Paxos.Store.Engine;
+using Paxos.Store.Tree;
+using Paxos.Store.Versions;
 
 namespace Paxos.Protocol.Tests;
 

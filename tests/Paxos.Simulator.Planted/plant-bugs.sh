@@ -8,7 +8,8 @@ target=$(realpath -m "$1")
 rm -rf "$target"
 mkdir -p "$target"
 cd "$repository"
-find node/Paxos.Protocol node/Paxos.Disk node/Paxos.Backup/{Etcd,Format,Origins,Reading,Secrets,Storage,Writing} \
+find node/Paxos.{Primitives,Consensus,Store,Replication,Serving,Disk} \
+  node/Paxos.Backup/{Etcd,Format,Origins,Reading,Secrets,Storage,Writing} \
   \( -name bin -o -name obj \) -prune -o -name '*.cs' -print0 \
   | xargs -0 cp --parents --target-directory="$target"
 

@@ -1,7 +1,7 @@
 using Paxos.Disk;
 using Paxos.Disk.Journals;
 using Paxos.Disk.Segments;
-using Paxos.Protocol;
+using Paxos.Primitives;
 using Paxos.Simulator.Disks;
 using Paxos.Testing.Disks;
 

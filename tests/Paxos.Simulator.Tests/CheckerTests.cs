@@ -1,6 +1,7 @@
-using Paxos.Protocol;
-using Paxos.Protocol.Log;
-using Paxos.Protocol.Messages;
+using Paxos.Consensus.Log;
+using Paxos.Consensus.Messages;
+using Paxos.Primitives;
+using Paxos.Serving.Messages;
 using Paxos.Simulator.Checkers;
 using Paxos.Testing.Roles;
 using static Paxos.Testing.Roles.RoleFixture;

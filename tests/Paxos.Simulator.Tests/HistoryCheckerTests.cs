@@ -1,7 +1,7 @@
-using Paxos.Protocol.Log;
-using Paxos.Protocol.Messages;
-using Paxos.Protocol.Store;
+using Paxos.Consensus.Log;
+using Paxos.Serving.Messages;
 using Paxos.Simulator.History;
+using Paxos.Store;
 using static Paxos.Testing.Roles.RoleFixture;
 
 namespace Paxos.Simulator.Tests;

@@ -1,10 +1,10 @@
-using Paxos.Protocol;
-using Paxos.Protocol.Encoding;
-using Paxos.Protocol.Store;
-using Paxos.Protocol.Store.Codecs;
-using Paxos.Protocol.Store.Engine;
+using Paxos.Primitives;
+using Paxos.Primitives.Encoding;
 using Paxos.Simulator.Applications;
 using Paxos.Simulator.Checkers;
+using Paxos.Store;
+using Paxos.Store.Codecs;
+using Paxos.Store.Engine;
 using Paxos.Testing.Store;
 using static Paxos.Testing.Roles.RoleFixture;
 

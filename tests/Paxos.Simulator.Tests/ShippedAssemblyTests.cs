@@ -1,5 +1,5 @@
 using System.Reflection;
-using Paxos.Protocol.Roles;
+using Paxos.Consensus.Roles;
 
 namespace Paxos.Simulator.Tests;
 
@@ -37,7 +37,7 @@ public sealed class ShippedAssemblyTests
     [Fact]
     public void These_tests_run_the_core_that_is_shipped()
     {
-        Assert.Equal("Paxos.Protocol", typeof(Acceptor).Assembly.GetName().Name);
-        Assert.Null(Assembly.GetExecutingAssembly().GetType("Paxos.Protocol.Acceptor"));
+        Assert.Equal("Paxos.Consensus", typeof(Acceptor).Assembly.GetName().Name);
+        Assert.Null(Assembly.GetExecutingAssembly().GetType(typeof(Acceptor).FullName!));
     }
 }

@@ -1,5 +1,5 @@
-using Paxos.Protocol.Links;
-using Paxos.Protocol.Messages;
+using Paxos.Consensus.Links;
+using Paxos.Serving.Messages;
 using Paxos.Simulator.Faults;
 
 namespace Paxos.Simulator;

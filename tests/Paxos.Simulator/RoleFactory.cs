@@ -1,9 +1,11 @@
 using System.Diagnostics;
-using Paxos.Protocol;
-using Paxos.Protocol.Gossip;
-using Paxos.Protocol.Gossip.Swim;
-using Paxos.Protocol.Nodes;
-using Paxos.Protocol.Roles;
+using Paxos.Consensus.Gossip;
+using Paxos.Consensus.Gossip.Swim;
+using Paxos.Consensus.Nodes;
+using Paxos.Consensus.Roles;
+using Paxos.Primitives;
+using Paxos.Serving;
+using Paxos.Serving.Roles;
 
 namespace Paxos.Simulator;
 

@@ -1,9 +1,9 @@
+using Paxos.Consensus.Log;
+using Paxos.Consensus.Messages;
 using Paxos.Disk;
 using Paxos.Disk.Segments;
 using Paxos.Disk.Storage;
-using Paxos.Protocol;
-using Paxos.Protocol.Log;
-using Paxos.Protocol.Messages;
+using Paxos.Primitives;
 using Paxos.Simulator.Disks;
 using Paxos.Testing.Disks;
 

@@ -1,12 +1,14 @@
+using Paxos.Consensus.Gossip;
+using Paxos.Consensus.Gossip.Swim;
+using Paxos.Consensus.Links;
+using Paxos.Consensus.Log;
+using Paxos.Consensus.Messages;
+using Paxos.Consensus.Nodes;
 using Paxos.Disk;
-using Paxos.Protocol;
-using Paxos.Protocol.Gossip;
-using Paxos.Protocol.Gossip.Swim;
-using Paxos.Protocol.Links;
-using Paxos.Protocol.Log;
-using Paxos.Protocol.Messages;
-using Paxos.Protocol.Nodes;
-using Paxos.Protocol.Timing;
+using Paxos.Primitives;
+using Paxos.Primitives.Timing;
+using Paxos.Serving;
+using Paxos.Serving.Roles;
 using Paxos.Testing.Disks;
 
 namespace Paxos.Simulator;
@@ -152,7 +154,7 @@ internal sealed class SimulatedProcess
             var disk = disks.GetValueOrDefault(role);
             var own = disk is null ? context : context with { FreshDisk = disk.Disk };
             var node = RoleFactory.Make(role, own, new Prng(random.NextBits()), carriesGossip: index == 0);
-            if (node is Protocol.Roles.Learner learner)
+            if (node is Learner learner)
             {
                 learner.MayProposeValueSeparation = world.HasValueFiles;
                 learner.ForcesLowDiskMode = world.HasValueFiles && world.Random.Chance(0.2);

@@ -1,6 +1,7 @@
-using Paxos.Protocol;
-using Paxos.Protocol.Messages;
-using Paxos.Protocol.Nodes;
+using Paxos.Consensus.Messages;
+using Paxos.Consensus.Nodes;
+using Paxos.Primitives;
+using Paxos.Serving.Roles;
 using Paxos.Simulator.Checkers;
 
 namespace Paxos.Simulator;
@@ -15,9 +16,9 @@ internal sealed class SimulatedRole(World world, BaseNode node, SimulatedDisk? d
 
     // The upkeep of value files has bounds of its own, which are above the simulator's budgets.
     private readonly WorkChecker? work =
-        node is Protocol.Roles.Learner own && !world.HasValueFiles ? new(own, world.Options.StepVisitsMax) : null;
+        node is Learner own && !world.HasValueFiles ? new(own, world.Options.StepVisitsMax) : null;
 
-    private readonly PauseChecker? pauses = node is Protocol.Roles.Learner paused ? new(paused) : null;
+    private readonly PauseChecker? pauses = node is Learner paused ? new(paused) : null;
     private bool wasPaused;
 
     /// <summary>The role's address.</summary>
@@ -27,7 +28,7 @@ internal sealed class SimulatedRole(World world, BaseNode node, SimulatedDisk? d
     public BaseNode Node => node;
 
     /// <summary>Whether it needs another step even if no message arrives.</summary>
-    public bool HasPendingWork => node is Protocol.Roles.Learner { HasPendingWork: true };
+    public bool HasPendingWork => node is Learner { HasPendingWork: true };
 
     /// <summary>Puts a message into the inbox; it is taken at the process's next step.</summary>
     public void Enqueue(Envelope envelope) => inbox.Enqueue(envelope);
@@ -87,7 +88,7 @@ internal sealed class SimulatedRole(World world, BaseNode node, SimulatedDisk? d
             world.Checkers.RecordAsked(Id, record);
         }
 
-        if (mayHaveApplied && node is Protocol.Roles.Learner learner)
+        if (mayHaveApplied && node is Learner learner)
         {
             world.Applies(learner);
         }

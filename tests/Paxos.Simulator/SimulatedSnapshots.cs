@@ -1,7 +1,8 @@
-using Paxos.Protocol;
-using Paxos.Protocol.Log;
-using Paxos.Protocol.Messages;
-using Paxos.Protocol.Snapshots;
+using Paxos.Consensus.Log;
+using Paxos.Consensus.Messages;
+using Paxos.Primitives;
+using Paxos.Serving.Messages;
+using Paxos.Serving.Snapshots;
 
 namespace Paxos.Simulator;
 

@@ -1,8 +1,8 @@
-using Paxos.Protocol;
-using Paxos.Protocol.Messages;
-using Paxos.Protocol.Roles;
-using Paxos.Protocol.Snapshots;
-using Paxos.Protocol.Store.Values;
+using Paxos.Primitives;
+using Paxos.Serving.Messages;
+using Paxos.Serving.Roles;
+using Paxos.Serving.Snapshots;
+using Paxos.Store.Values;
 
 namespace Paxos.Simulator;
 

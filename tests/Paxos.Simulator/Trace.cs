@@ -1,7 +1,7 @@
 using System.Globalization;
 using System.Security.Cryptography;
-using Paxos.Protocol;
-using Paxos.Protocol.Encoding;
+using Paxos.Primitives;
+using Paxos.Primitives.Encoding;
 
 namespace Paxos.Simulator;
 

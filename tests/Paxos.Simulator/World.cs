@@ -1,11 +1,15 @@
+using Paxos.Consensus.Log;
+using Paxos.Consensus.Messages;
 using Paxos.Disk;
-using Paxos.Protocol;
-using Paxos.Protocol.Messages;
-using Paxos.Protocol.Roles;
-using Paxos.Protocol.Store;
-using Paxos.Protocol.Store.Codecs;
+using Paxos.Primitives;
+using Paxos.Serving;
+using Paxos.Serving.Messages;
+using Paxos.Serving.Roles;
 using Paxos.Simulator.Checkers;
 using Paxos.Simulator.Faults;
+using Paxos.Store;
+using Paxos.Store.Codecs;
+using Paxos.Store.Views;
 
 namespace Paxos.Simulator;
 
@@ -76,7 +80,7 @@ internal sealed class World
     public Dictionary<string, Func<LoadOrigin, Message>> Origins { get; } = [];
 
     /// <summary>What the hosts in <see cref="Origins"/> read.</summary>
-    public Protocol.Lifecycle.StartReading StartReading { get; set; } = Protocol.Lifecycle.StartReading.RestoreSource;
+    public Paxos.Consensus.Starting.StartReading StartReading { get; set; } = Paxos.Consensus.Starting.StartReading.RestoreSource;
 
     /// <summary>Selects messages that are lost, even within a process; null for none.</summary>
     public Func<Envelope, bool>? Swallows { get; set; }
@@ -85,7 +89,7 @@ internal sealed class World
     public Agenda Agenda { get; init; } = new();
 
     /// <summary>The wall clock with which leaders date their batches; null for none.</summary>
-    public Func<Protocol.Log.CommitDate>? ReadDate { get; set; }
+    public Func<CommitDate>? ReadDate { get; set; }
 
     /// <summary>The one source of randomness.</summary>
     public Prng Random { get; }
@@ -186,7 +190,7 @@ internal sealed class World
             {
                 byName[envelope.From.Name].DiskOf(Role.Acceptor).Read(request);
             }
-            else if (envelope.Message is Protocol.Store.Views.ViewWork work)
+            else if (envelope.Message is ViewWork work)
             {
                 byName[envelope.From.Name].RunLater(() => work.Run());
             }

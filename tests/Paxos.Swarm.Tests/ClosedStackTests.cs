@@ -1,6 +1,6 @@
 using Paxos.Administration.Failures;
-using Paxos.Operator.Api.Reading;
-using Paxos.Operator.Api.Resource;
+using Paxos.Deployment.Reading;
+using Paxos.Deployment.Resource;
 using Paxos.Swarm.Rollout.Planning;
 
 namespace Paxos.Swarm.Tests;

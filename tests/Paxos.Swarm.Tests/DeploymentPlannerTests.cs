@@ -1,6 +1,6 @@
 using Paxos.Administration.Failures;
-using Paxos.Operator.Api.Resource;
-using Paxos.Operator.Api.Validation;
+using Paxos.Deployment.Resource;
+using Paxos.Deployment.Validation;
 using Paxos.Swarm.Rollout.Planning;
 
 namespace Paxos.Swarm.Tests;

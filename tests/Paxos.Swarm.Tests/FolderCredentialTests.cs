@@ -1,5 +1,5 @@
 using Paxos.Administration.Tls;
-using Paxos.Operator.Api.Resource;
+using Paxos.Deployment.Resource;
 using Paxos.Swarm.Rollout;
 
 namespace Paxos.Swarm.Tests;

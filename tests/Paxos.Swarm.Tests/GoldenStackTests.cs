@@ -1,5 +1,5 @@
-using Paxos.Operator.Api.Resource;
-using Paxos.Operator.Api.Schema;
+using Paxos.Deployment.Resource;
+using Paxos.Deployment.Schema;
 
 namespace Paxos.Swarm.Tests;
 

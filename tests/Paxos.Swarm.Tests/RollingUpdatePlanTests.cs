@@ -1,4 +1,4 @@
-using Paxos.Operator.Api.Nodes;
+using Paxos.Deployment.Nodes;
 
 namespace Paxos.Swarm.Tests;
 

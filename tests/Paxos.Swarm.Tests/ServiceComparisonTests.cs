@@ -1,5 +1,5 @@
 using System.Text.Json.Nodes;
-using Paxos.Operator.Api.Resource;
+using Paxos.Deployment.Resource;
 
 namespace Paxos.Swarm.Tests;
 

@@ -1,10 +1,10 @@
 using System.Text.Json.Nodes;
+using Paxos.Deployment.Nodes;
+using Paxos.Deployment.Reading;
+using Paxos.Deployment.Resource;
+using Paxos.Deployment.Validation;
 using Paxos.Node.Hosting;
 using Paxos.Node.Settings;
-using Paxos.Operator.Api.Nodes;
-using Paxos.Operator.Api.Reading;
-using Paxos.Operator.Api.Resource;
-using Paxos.Operator.Api.Validation;
 
 namespace Paxos.Swarm.Tests;
 

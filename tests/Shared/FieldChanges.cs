@@ -1,7 +1,7 @@
 using System.Collections.Concurrent;
 using System.Text.Json.Nodes;
-using Paxos.Operator.Api.Reading;
-using Paxos.Operator.Api.Resource;
+using Paxos.Deployment.Reading;
+using Paxos.Deployment.Resource;
 
 namespace Paxos.Testing;
 

@@ -1,6 +1,6 @@
 /*
  * The fence between a source and its replica; see docs/internals/models.md. With -DETCD=1 the source is an etcd, and with -DETCD=0 a
- * cluster of this store. Each process is a routine of node/Paxos.Protocol/Replicating.
+ * cluster of this store. Each process is a routine of node/Paxos.Replication.
  */
 #include "rules.h"
 

@@ -1,6 +1,6 @@
 /*
  * Who is the primary among three clusters; see docs/internals/models.md. A question to another cluster and its effect are one step, and
- * any question may get no response. The rules are those of node/Paxos.Protocol/Replicating/PartnerRules.cs and Store/PromotionHistory.cs.
+ * any question may get no response. The rules are those of node/Paxos.Replication/PartnerRules.cs and PromotionHistory.cs.
  */
 #include "rules.h"
 

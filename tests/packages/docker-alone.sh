@@ -4,7 +4,7 @@
 # The notices need the descriptions and licences of NuGet's packages.
 make_stand_in_sdk() {
   local folder=$work/stand-in cache=${NUGET_PACKAGES:-$HOME/.nuget/packages} runtime
-  runtime=$("$DOTNET" msbuild node/Paxos.Protocol -getProperty:BundledNETCoreAppPackageVersion)
+  runtime=$("$DOTNET" msbuild node/Paxos.Primitives -getProperty:BundledNETCoreAppPackageVersion)
   install -D -t "$folder/programs" "$UNPACKED"/{paxos-node,paxosctl} && install -D -t "$folder/usr/bin" tests/packages/stand-ins/dotnet \
     && ln -s false "$folder/usr/bin/gcc" && find "$cache" -maxdepth 3 -type f \( -name '*.nuspec' -o -iname '*license*' \) \
     -exec cp --parents --target-directory "$folder" {} + || return 1

@@ -1,5 +1,5 @@
 {{- if and .Values.crds.enabled (not (include "paxos-operator.crdKeeper" .)) }}
-# Generated from operator/Paxos.Operator.Api; do not edit. UPDATE_GOLDEN=1 regenerates it.
+# Generated from operator/Paxos.Deployment; do not edit. UPDATE_GOLDEN=1 regenerates it.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
@@ -7188,7 +7188,7 @@ spec:
           messageExpression: "'spec.inheritFrom must name other clusters. Given: %s (rule inherit-self).'.format([self.spec.inheritFrom])"
           fieldPath: ".spec.inheritFrom"
 ---
-# Generated from operator/Paxos.Operator.Api; do not edit. UPDATE_GOLDEN=1 regenerates it.
+# Generated from operator/Paxos.Deployment; do not edit. UPDATE_GOLDEN=1 regenerates it.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:

@@ -5,9 +5,9 @@ using Paxos.Backup.Origins;
 using Paxos.Backup.Reading;
 using Paxos.Cli.Commands;
 using Paxos.Cli.Streams;
+using Paxos.Consensus.Log;
 using Paxos.Node.Protos.Etcd;
-using Paxos.Protocol.Log;
-using Paxos.Protocol.Store.Engine;
+using Paxos.Store.Engine;
 
 namespace Paxos.Cli.Archives;
 

@@ -6,7 +6,7 @@ using Paxos.Backup.Origins;
 using Paxos.Backup.Reading;
 using Paxos.Cli.Commands;
 using Paxos.Node.Protos.Etcd;
-using Paxos.Protocol.Store;
+using Paxos.Store;
 
 namespace Paxos.Cli.Archives;
 

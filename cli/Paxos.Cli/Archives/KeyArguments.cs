@@ -5,7 +5,7 @@ using Paxos.Administration.Failures;
 using Paxos.Cli.CommandLine;
 using Paxos.Cli.Commands;
 using Paxos.Node.Protos.Etcd;
-using Paxos.Protocol.Store;
+using Paxos.Store;
 
 namespace Paxos.Cli.Archives;
 

@@ -10,8 +10,8 @@ using Paxos.Backup.Format;
 using Paxos.Backup.Reading;
 using Paxos.Cli.Commands;
 using Paxos.Cli.Output;
+using Paxos.Deployment.Yaml;
 using Paxos.Node.Protos;
-using Paxos.Operator.Api.Yaml;
 
 namespace Paxos.Cli.Archives;
 

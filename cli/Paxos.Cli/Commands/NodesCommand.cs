@@ -6,8 +6,8 @@ using Paxos.Administration.Failures;
 using Paxos.Administration.Reporting;
 using Paxos.Api.Status;
 using Paxos.Cli.Output;
+using Paxos.Deployment;
 using Paxos.Node.Protos;
-using Paxos.Operator.Api;
 
 namespace Paxos.Cli.Commands;
 

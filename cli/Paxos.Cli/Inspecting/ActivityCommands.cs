@@ -5,8 +5,8 @@ using Paxos.Administration.Reporting;
 using Paxos.Cli.CommandLine;
 using Paxos.Cli.Commands;
 using Paxos.Cli.Output;
+using Paxos.Deployment;
 using Paxos.Node.Protos;
-using Paxos.Operator.Api;
 
 namespace Paxos.Cli.Inspecting;
 

@@ -1,7 +1,7 @@
 using System.Globalization;
 using Paxos.Administration.Failures;
-using Paxos.Operator.Api;
-using Paxos.Protocol.Store;
+using Paxos.Deployment;
+using Paxos.Store;
 
 namespace Paxos.Cli.Inspecting;
 

@@ -5,7 +5,7 @@ using Paxos.Cli.CommandLine;
 using Paxos.Cli.Commands;
 using Paxos.Cli.Output;
 using Paxos.Node.Protos;
-using Paxos.Protocol.Store;
+using Paxos.Store;
 
 namespace Paxos.Cli.Inspecting;
 

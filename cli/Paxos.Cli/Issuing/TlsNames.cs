@@ -3,7 +3,7 @@ using System.Net;
 using System.Text.RegularExpressions;
 using Paxos.Administration.Failures;
 using Paxos.Api.Text;
-using Paxos.Operator.Api.Nodes;
+using Paxos.Deployment.Nodes;
 
 namespace Paxos.Cli.Issuing;
 

@@ -3,8 +3,8 @@ using Paxos.Administration.Connections;
 using Paxos.Administration.Reporting;
 using Paxos.Administration.Tls;
 using Paxos.Cli.Output;
-using Paxos.Operator.Api;
-using Paxos.Operator.Api.Certificates;
+using Paxos.Deployment;
+using Paxos.Deployment.Certificates;
 
 namespace Paxos.Cli.Issuing;
 

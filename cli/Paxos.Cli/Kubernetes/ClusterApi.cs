@@ -4,8 +4,8 @@ using System.Text.Json.Nodes;
 using k8s.Models;
 using Paxos.Administration.Failures;
 using Paxos.Api.Text;
+using Paxos.Deployment.Resource;
 using Paxos.Kubernetes;
-using Paxos.Operator.Api.Resource;
 
 namespace Paxos.Cli.Kubernetes;
 

@@ -1,7 +1,7 @@
 using System.Text.Json.Nodes;
+using Paxos.Deployment;
+using Paxos.Deployment.Resource;
 using Paxos.Kubernetes;
-using Paxos.Operator.Api;
-using Paxos.Operator.Api.Resource;
 using Paxos.Operator.Planning;
 
 namespace Paxos.Cli.Kubernetes;

@@ -8,8 +8,8 @@ using Paxos.Backup.Reading;
 using Paxos.Backup.Storage;
 using Paxos.Cli.Archives;
 using Paxos.Cli.Commands;
-using Paxos.Operator.Api.Yaml;
-using Paxos.Protocol.Messages;
+using Paxos.Deployment.Yaml;
+using Paxos.Serving.Messages;
 using YamlDotNet.RepresentationModel;
 
 namespace Paxos.Cli.Local;

@@ -3,8 +3,8 @@ using System.Text.Json.Nodes;
 using Paxos.Administration.Failures;
 using Paxos.Administration.Security;
 using Paxos.Cli.Replicas;
-using Paxos.Operator.Api;
-using Paxos.Operator.Api.Yaml;
+using Paxos.Deployment;
+using Paxos.Deployment.Yaml;
 
 namespace Paxos.Cli.Local;
 

@@ -2,9 +2,9 @@ using System.Text.Json;
 using System.Text.Json.Nodes;
 using Paxos.Administration.Failures;
 using Paxos.Cli.Kubernetes;
+using Paxos.Deployment.Reading;
+using Paxos.Deployment.Resource;
 using Paxos.Kubernetes;
-using Paxos.Operator.Api.Reading;
-using Paxos.Operator.Api.Resource;
 using Paxos.Operator.Planning.Reporting;
 
 namespace Paxos.Cli.Operator;

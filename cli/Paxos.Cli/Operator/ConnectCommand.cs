@@ -9,10 +9,10 @@ using Paxos.Cli.Commands;
 using Paxos.Cli.Issuing;
 using Paxos.Cli.Kubernetes;
 using Paxos.Cli.Local;
+using Paxos.Deployment;
+using Paxos.Deployment.Reading;
+using Paxos.Deployment.Resource;
 using Paxos.Kubernetes;
-using Paxos.Operator.Api;
-using Paxos.Operator.Api.Reading;
-using Paxos.Operator.Api.Resource;
 
 namespace Paxos.Cli.Operator;
 

@@ -2,8 +2,8 @@ using System.CommandLine;
 using Paxos.Administration.Failures;
 using Paxos.Cli.CommandLine;
 using Paxos.Cli.Commands;
-using Paxos.Operator.Api.Definition;
-using Paxos.Operator.Api.Reading;
+using Paxos.Deployment.Definition;
+using Paxos.Deployment.Reading;
 using Paxos.Operator.Planning.Objects;
 
 namespace Paxos.Cli.Operator;

@@ -5,9 +5,9 @@ using Paxos.Administration.Failures;
 using Paxos.Administration.Reporting;
 using Paxos.Cli.Commands;
 using Paxos.Cli.Kubernetes;
+using Paxos.Deployment.Reading;
+using Paxos.Deployment.Resource;
 using Paxos.Kubernetes;
-using Paxos.Operator.Api.Reading;
-using Paxos.Operator.Api.Resource;
 using Paxos.Operator.Planning.Observing;
 
 namespace Paxos.Cli.Operator;

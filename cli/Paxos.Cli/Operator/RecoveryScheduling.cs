@@ -1,6 +1,6 @@
 using System.Text.Json.Nodes;
-using Paxos.Operator.Api.Nodes;
-using Paxos.Operator.Api.Resource;
+using Paxos.Deployment.Nodes;
+using Paxos.Deployment.Resource;
 
 namespace Paxos.Cli.Operator;
 

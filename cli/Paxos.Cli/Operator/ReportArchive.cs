@@ -4,8 +4,8 @@ using System.Reflection;
 using System.Text;
 using System.Text.Json;
 using System.Text.Json.Nodes;
-using Paxos.Operator.Api;
-using Paxos.Operator.Api.Yaml;
+using Paxos.Deployment;
+using Paxos.Deployment.Yaml;
 
 namespace Paxos.Cli.Operator;
 

@@ -4,10 +4,10 @@ using System.Text.Json.Nodes;
 using k8s.Models;
 using Paxos.Cli.Kubernetes;
 using Paxos.Cli.Streams;
+using Paxos.Deployment;
+using Paxos.Deployment.Nodes;
+using Paxos.Deployment.Resource;
 using Paxos.Kubernetes;
-using Paxos.Operator.Api;
-using Paxos.Operator.Api.Nodes;
-using Paxos.Operator.Api.Resource;
 using Paxos.Operator.Planning.Objects;
 
 namespace Paxos.Cli.Operator;

@@ -4,10 +4,10 @@ using System.Text.Json.Nodes;
 using Paxos.Administration.Failures;
 using Paxos.Cli.Commands;
 using Paxos.Cli.Kubernetes;
+using Paxos.Deployment.Nodes;
+using Paxos.Deployment.Reading;
+using Paxos.Deployment.Resource;
 using Paxos.Kubernetes;
-using Paxos.Operator.Api.Nodes;
-using Paxos.Operator.Api.Reading;
-using Paxos.Operator.Api.Resource;
 using Paxos.Operator.Planning.Observing;
 
 namespace Paxos.Cli.Operator;

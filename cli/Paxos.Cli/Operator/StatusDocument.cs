@@ -1,6 +1,6 @@
 using System.Text.Json.Nodes;
 using Paxos.Cli.Kubernetes;
-using Paxos.Operator.Api.Resource;
+using Paxos.Deployment.Resource;
 using Paxos.Operator.Planning.Reporting;
 
 namespace Paxos.Cli.Operator;

@@ -3,8 +3,8 @@ using Paxos.Administration.Reporting;
 using Paxos.Api.Text;
 using Paxos.Cli.Kubernetes;
 using Paxos.Cli.Output;
-using Paxos.Operator.Api.Nodes;
-using Paxos.Operator.Api.Resource;
+using Paxos.Deployment.Nodes;
+using Paxos.Deployment.Resource;
 using Paxos.Operator.Planning.Actions;
 using Paxos.Operator.Planning.Reporting;
 

@@ -1,7 +1,7 @@
 using System.Text.Encodings.Web;
 using System.Text.Json;
 using System.Text.Json.Nodes;
-using Paxos.Operator.Api.Yaml;
+using Paxos.Deployment.Yaml;
 
 namespace Paxos.Cli.Output;
 

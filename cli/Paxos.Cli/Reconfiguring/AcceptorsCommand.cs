@@ -2,8 +2,8 @@ using System.CommandLine;
 using Paxos.Administration.Reconfiguring;
 using Paxos.Cli.CommandLine;
 using Paxos.Cli.Commands;
+using Paxos.Deployment;
 using Paxos.Node.Protos;
-using Paxos.Operator.Api;
 
 namespace Paxos.Cli.Reconfiguring;
 

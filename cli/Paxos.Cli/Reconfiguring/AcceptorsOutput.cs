@@ -1,8 +1,8 @@
 using System.Text.Json.Nodes;
 using Paxos.Administration.Reconfiguring;
 using Paxos.Cli.Output;
+using Paxos.Deployment;
 using Paxos.Node.Protos;
-using Paxos.Operator.Api;
 
 namespace Paxos.Cli.Reconfiguring;
 

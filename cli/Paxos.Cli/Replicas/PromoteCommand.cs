@@ -4,7 +4,7 @@ using Paxos.Administration.Failures;
 using Paxos.Administration.Reporting;
 using Paxos.Cli.Commands;
 using Paxos.Node.Protos;
-using Paxos.Protocol.Store;
+using Paxos.Primitives.Modes;
 using Stage = Paxos.Node.Protos.ReplicaInfo.Types.Stage;
 
 namespace Paxos.Cli.Replicas;

@@ -2,9 +2,9 @@ using System.Text.Json.Nodes;
 using Paxos.Administration.Reporting;
 using Paxos.Cli.Commands;
 using Paxos.Cli.Output;
+using Paxos.Deployment;
 using Paxos.Node.Protos;
-using Paxos.Operator.Api;
-using Paxos.Protocol.Store;
+using Paxos.Primitives.Modes;
 using Stage = Paxos.Node.Protos.ReplicaInfo.Types.Stage;
 
 namespace Paxos.Cli.Replicas;

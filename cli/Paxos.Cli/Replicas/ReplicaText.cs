@@ -1,7 +1,7 @@
 using Paxos.Administration.Reporting;
 using Paxos.Api.Text;
 using Paxos.Node.Protos;
-using Paxos.Protocol.Store;
+using Paxos.Primitives.Modes;
 using Stage = Paxos.Node.Protos.ReplicaInfo.Types.Stage;
 
 namespace Paxos.Cli.Replicas;

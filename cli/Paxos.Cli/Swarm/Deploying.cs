@@ -1,7 +1,7 @@
 using System.Text.Json.Nodes;
 using Paxos.Administration.Failures;
 using Paxos.Cli.Commands;
-using Paxos.Operator.Api;
+using Paxos.Deployment;
 using Paxos.Swarm.Rollout;
 using Paxos.Swarm.Rollout.Docker;
 

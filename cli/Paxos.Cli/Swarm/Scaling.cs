@@ -2,9 +2,9 @@ using System.Globalization;
 using System.Text.RegularExpressions;
 using Paxos.Administration.Failures;
 using Paxos.Cli.Commands;
-using Paxos.Operator.Api.Nodes;
-using Paxos.Operator.Api.Reading;
-using Paxos.Operator.Api.Resource;
+using Paxos.Deployment.Nodes;
+using Paxos.Deployment.Reading;
+using Paxos.Deployment.Resource;
 using Paxos.Swarm.Rollout;
 using Paxos.Swarm.Rollout.Docker;
 

@@ -1,6 +1,6 @@
 using Paxos.Cli.Commands;
-using Paxos.Operator.Api.Resource;
-using Paxos.Operator.Api.Validation;
+using Paxos.Deployment.Resource;
+using Paxos.Deployment.Validation;
 using Paxos.Swarm;
 
 namespace Paxos.Cli.Swarm;

@@ -5,7 +5,7 @@ using static Paxos.Api.Backups.BoltFormat;
 namespace Paxos.Api.Backups;
 
 /// <summary>A key of a bucket, and where its value is.</summary>
-public readonly record struct BoltPair(byte[] Key, FileRegion Value, bool IsBucket);
+internal readonly record struct BoltPair(byte[] Key, FileRegion Value, bool IsBucket);
 
 /// <summary>
 /// Walks once through a bbolt file. No page may be reached twice and no pairs may overlap, so the work is linear in its size whatever
@@ -62,9 +62,9 @@ public sealed class BoltReader
     /// <summary>Reads this store's own snapshot header, which is kept in unused space of page 0.</summary>
     public byte[] ReadNote() => file.Slice(NoteOffset, NoteBytes).Read();
 
-    public IEnumerable<BoltPair> ReadBuckets() => ReadTree(VisitPage(meta.Root));
+    internal IEnumerable<BoltPair> ReadBuckets() => ReadTree(VisitPage(meta.Root));
 
-    public IEnumerable<BoltPair> ReadPairs(BoltPair bucket)
+    internal IEnumerable<BoltPair> ReadPairs(BoltPair bucket)
     {
         if (!bucket.IsBucket)
         {

@@ -6,7 +6,7 @@ namespace Paxos.Api.Backups;
 /// <summary>
 /// Parses a snapshot's key-value pair. Unlike protobuf's parser it does not copy the value; values are most of a snapshot.
 /// </summary>
-public static class SavedPair
+internal static class SavedPair
 {
     private const uint ValueTag = (KeyValue.ValueFieldNumber << 3) | (uint)WireFormat.WireType.LengthDelimited;
 

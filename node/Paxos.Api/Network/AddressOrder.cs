@@ -3,7 +3,7 @@ using System.Net;
 namespace Paxos.Api.Network;
 
 /// <summary>Decides in which order the addresses of a name are tried. May be used from any thread.</summary>
-public sealed class AddressOrder
+internal sealed class AddressOrder
 {
     /// <summary>The addresses whose failure is remembered. Beyond it all are forgotten, which costs each name one delay.</summary>
     public const int FailuresMax = 4_096;

@@ -3,7 +3,7 @@ using System.Text;
 using Google.Protobuf;
 using Paxos.Api.Backups;
 using Paxos.Node.Protos;
-using Paxos.Protocol.Store;
+using Paxos.Store;
 using Permission = Paxos.Node.Protos.Etcd.Permission;
 
 namespace Paxos.Backup.Etcd;

@@ -4,9 +4,9 @@ using System.Text;
 using Google.Protobuf;
 using Paxos.Api.Backups;
 using Paxos.Node.Protos;
-using Paxos.Protocol.Store;
-using Paxos.Protocol.Store.Engine;
-using KeyValue = Paxos.Protocol.Store.KeyValue;
+using Paxos.Store;
+using Paxos.Store.Engine;
+using KeyValue = Paxos.Store.KeyValue;
 
 namespace Paxos.Backup.Etcd;
 

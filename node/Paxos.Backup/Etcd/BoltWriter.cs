@@ -1,7 +1,7 @@
 using System.Runtime.InteropServices;
 using System.Text;
 using Paxos.Api.Backups;
-using Paxos.Protocol;
+using Paxos.Primitives;
 using static Paxos.Api.Backups.BoltFormat;
 
 namespace Paxos.Backup.Etcd;

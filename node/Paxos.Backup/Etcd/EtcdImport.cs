@@ -3,9 +3,9 @@ using System.Runtime.InteropServices;
 using Google.Protobuf;
 using Paxos.Api.Backups;
 using Paxos.Backup.Reading;
-using Paxos.Protocol.Encoding;
-using Paxos.Protocol.Store;
-using Paxos.Protocol.Store.Engine;
+using Paxos.Primitives.Encoding;
+using Paxos.Store;
+using Paxos.Store.Engine;
 using Pair = Paxos.Node.Protos.Etcd.KeyValue;
 
 namespace Paxos.Backup.Etcd;

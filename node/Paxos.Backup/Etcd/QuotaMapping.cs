@@ -1,6 +1,6 @@
 using Google.Protobuf;
 using Paxos.Node.Protos;
-using Paxos.Protocol.Store;
+using Paxos.Store;
 
 namespace Paxos.Backup.Etcd;
 

@@ -1,7 +1,7 @@
 using Paxos.Api.Backups;
 using Paxos.Backup.Storage;
-using Paxos.Protocol.Store;
-using Paxos.Protocol.Store.Values;
+using Paxos.Store;
+using Paxos.Store.Values;
 
 namespace Paxos.Backup.Etcd;
 
@@ -12,7 +12,7 @@ namespace Paxos.Backup.Etcd;
 /// <param name="RequestBytes">The largest request. A longer key and value could never be written again.</param>
 /// <param name="QuotaBytes">0 for no quota.</param>
 /// <param name="MemoryBytes">The learner's memory for keys and small values. Large values can stay on disk.</param>
-internal sealed record RestoreLimits(int RequestBytes, long QuotaBytes, long MemoryBytes)
+public sealed record RestoreLimits(int RequestBytes, long QuotaBytes, long MemoryBytes)
 {
     // The most that the encoding of an entry adds to its key and value: four numbers, and two lengths.
     private const int EncodingBytesMax = 64;

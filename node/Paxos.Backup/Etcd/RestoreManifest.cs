@@ -7,7 +7,7 @@ namespace Paxos.Backup.Etcd;
 /// </summary>
 /// <param name="Bump">What the node adds to the snapshot's revision.</param>
 /// <param name="Members">The new cluster's members, each with its peer URL.</param>
-internal sealed record RestoreManifest(long Bump, IReadOnlyList<(string Name, string Url)> Members)
+public sealed record RestoreManifest(long Bump, IReadOnlyList<(string Name, string Url)> Members)
 {
     public const string FileName = "restore.txt";
 

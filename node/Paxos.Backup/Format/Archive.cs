@@ -37,7 +37,7 @@ public sealed class Archive(IObjectStore store, ArchiveKeys keys, string url, Ca
     /// <inheritdoc cref="IObjectStore.IsThreadSafe"/>
     internal bool IsThreadSafe => store.IsThreadSafe;
 
-    internal ArchiveKeys Keys => keys;
+    public ArchiveKeys Keys => keys;
 
     /// <summary>Parses a cluster ID of 16 hexadecimal digits; null for any other text.</summary>
     public static ulong? ParseClusterId(string text) =>

@@ -60,5 +60,5 @@ public sealed record ArchiveKeys(IReadOnlyList<byte[]?> Keys)
     public static ulong IdOf(byte[]? key) =>
         key is null ? 0 : BinaryPrimitives.ReadUInt64LittleEndian(HMACSHA256.HashData(key, "paxos archive key"u8)) | 1;
 
-    internal bool Has(ulong id) => Keys.Any(key => IdOf(key) == id);
+    public bool Has(ulong id) => Keys.Any(key => IdOf(key) == id);
 }

@@ -1,13 +1,13 @@
 using System.Globalization;
 using Paxos.Backup.Storage;
-using Paxos.Protocol.Encoding;
-using Paxos.Protocol.Log;
-using Paxos.Protocol.Snapshots;
+using Paxos.Consensus.Log;
+using Paxos.Primitives.Encoding;
+using Paxos.Serving.Snapshots;
 
 namespace Paxos.Backup.Format;
 
 /// <summary>The batch of commands chosen for a log slot, and its wall-clock time.</summary>
-public readonly record struct DatedBatch(Slot Slot, DateTimeOffset Date, Batch Batch);
+internal readonly record struct DatedBatch(Slot Slot, DateTimeOffset Date, Batch Batch);
 
 /// <summary>
 /// Reads and writes one history's folder in an archive: base backups, log segments and their metadata. A history is one timeline of a
@@ -66,14 +66,14 @@ public sealed class ClusterArchive(Archive archive, HistoryId id)
     public HistoryMarker? FindMarker() => ReadMarkerAndTags().Marker;
 
     /// <summary>The labels: each base backup's metadata, such as its key count and the learner that uploaded it.</summary>
-    public List<BackupLabel> ListLabels() => [.. List(Labels, BackupLabel.Parse)];
+    internal List<BackupLabel> ListLabels() => [.. List(Labels, BackupLabel.Parse)];
 
     /// <summary>The recorded jumps of the cluster's wall clock.</summary>
     public IEnumerable<ClockStep> ListSteps() => List(ClockJumps, ClockStep.Parse);
 
     public string PathOf(CheckName name) => folder + Checks + name;
 
-    public string PathOf(BackupLabel label) => folder + Labels + label;
+    internal string PathOf(BackupLabel label) => folder + Labels + label;
 
     public string PathOf(ClockStep step) => folder + ClockJumps + step;
 
@@ -91,7 +91,7 @@ public sealed class ClusterArchive(Archive archive, HistoryId id)
     /// <summary>Completes a base backup. All its parts must already be written.</summary>
     public int WriteManifest(BaseName name, SnapshotManifest manifest) => archive.Write(PathOf(name), manifest.Bytes.Span);
 
-    public int WriteSegment(SegmentName name, IEnumerable<DatedBatch> batches, ByteWriter scratch)
+    internal int WriteSegment(SegmentName name, IEnumerable<DatedBatch> batches, ByteWriter scratch)
     {
         scratch.Clear();
         foreach (var (_, date, batch) in batches)
@@ -109,11 +109,11 @@ public sealed class ClusterArchive(Archive archive, HistoryId id)
 
     public void WriteMarker(HistoryMarker marker) => archive.Write(folder + Markers + marker, "marker"u8);
 
-    public void WriteLabel(BackupLabel label) => archive.Write(PathOf(label), "label"u8);
+    internal void WriteLabel(BackupLabel label) => archive.Write(PathOf(label), "label"u8);
 
     public void WriteStep(ClockStep step) => archive.Write(PathOf(step), "clock step"u8);
 
-    internal IEnumerable<SupersededTime> ListSuperseded() => List(Superseded, SupersededTime.Parse);
+    public IEnumerable<SupersededTime> ListSuperseded() => List(Superseded, SupersededTime.Parse);
 
     internal string PathOf(SupersededTime time) => folder + Superseded + time;
 
@@ -142,7 +142,7 @@ public sealed class ClusterArchive(Archive archive, HistoryId id)
         return chunks;
     });
 
-    public IReadOnlyList<DatedBatch> ReadSegment(SegmentName name) => Decode(PathOf(name), content =>
+    internal IReadOnlyList<DatedBatch> ReadSegment(SegmentName name) => Decode(PathOf(name), content =>
     {
         var reader = new ByteReader(content);
         var batches = new List<DatedBatch>();

@@ -1,5 +1,5 @@
-using Paxos.Protocol.Log;
-using Paxos.Protocol.Store;
+using Paxos.Consensus.Log;
+using Paxos.Store;
 
 namespace Paxos.Backup.Format;
 
@@ -36,7 +36,7 @@ public sealed record HistoryMarker(HistoryId? Parent, Slot SharedTo, Slot Parent
 /// <param name="ClusterTime">The time from which retention measures the backup's age.</param>
 /// <param name="Keys">The number of keys in the store when the upload started.</param>
 /// <param name="Uploader">The uploading node's name, which helps users recognise the cluster.</param>
-public sealed record BackupLabel(Slot Slot, long ClusterTime, long Keys, string Uploader)
+internal sealed record BackupLabel(Slot Slot, long ClusterTime, long Keys, string Uploader)
 {
     public static BackupLabel? Parse(string name) =>
         name.Split('.', 2) is [var numbers, var uploader] && NameFields.Parse(numbers) is [var slot, var clusterTime, var keys]
@@ -72,7 +72,7 @@ public sealed record ClockStep(Slot Slot, DateTimeOffset Before, DateTimeOffset 
 }
 
 /// <summary>Records a time in which another cluster was the primary, while this one's log says that it was.</summary>
-internal sealed record SupersededTime(DateTimeOffset From, DateTimeOffset To, ulong ClusterId)
+public sealed record SupersededTime(DateTimeOffset From, DateTimeOffset To, ulong ClusterId)
 {
     public string Sentence => $"From {From.UtcDateTime:yyyy-MM-dd'T'HH:mm:ss.fff'Z'}, cluster {ClusterId:x16} was the primary";
 

@@ -1,9 +1,9 @@
-using Paxos.Protocol.Log;
+using Paxos.Consensus.Log;
 
 namespace Paxos.Backup.Format;
 
 /// <summary>What a <see cref="HistoryTag"/> says about its slot. The numeric values are in object names.</summary>
-internal enum TagKind
+public enum TagKind
 {
     /// <summary>A run of consecutive log segments with the tag's key starts here.</summary>
     LogKey = 0,
@@ -23,7 +23,7 @@ internal enum TagKind
 /// describes. Versions up to 0.6.0 neither write nor read tags.
 /// </summary>
 /// <param name="KeyId">See <see cref="ArchiveKeys.IdOf"/>.</param>
-internal sealed record HistoryTag(Slot Slot, TagKind Kind, ulong KeyId)
+public sealed record HistoryTag(Slot Slot, TagKind Kind, ulong KeyId)
 {
     private const string Prefix = "tag-";
 

@@ -4,6 +4,7 @@ using System.IO.Hashing;
 using System.Security.Cryptography;
 using System.Text;
 using Paxos.Backup.Storage;
+using Paxos.Primitives;
 
 namespace Paxos.Backup.Format;
 
@@ -11,7 +12,7 @@ namespace Paxos.Backup.Format;
 /// Compresses, encrypts and checks the objects (files) of a backup archive; see docs/internals/disk-format.md. An object is a header, the
 /// Brotli-compressed content (encrypted with AES-GCM if there is a key), the GCM tag, and a checksum. Only decoding is thread-safe.
 /// </summary>
-public sealed class ObjectCodec(ArchiveKeys keys)
+internal sealed class ObjectCodec(ArchiveKeys keys)
 {
     /// <summary>The size of an object without content.</summary>
     internal const int StoredBytesMin = HeaderBytes + TagBytes + ChecksumBytes;
@@ -34,7 +35,7 @@ public sealed class ObjectCodec(ArchiveKeys keys)
     {
         var maxBytes = HeaderBytes + BrotliEncoder.GetMaxCompressedLength(content.Length) + TagBytes + ChecksumBytes;
         buffer = buffer.Length >= maxBytes ? buffer : new byte[maxBytes + (maxBytes / 8)];
-        Protocol.Invariant.Check(
+        Invariant.Check(
             BrotliEncoder.TryCompress(content, buffer.AsSpan(HeaderBytes), out var length, quality: 1, window: 22),
             $"{name} exceeds its buffer");
         var stored = buffer.AsSpan(0, HeaderBytes + length + TagBytes + ChecksumBytes);

@@ -1,5 +1,5 @@
 using System.Globalization;
-using Paxos.Protocol.Log;
+using Paxos.Consensus.Log;
 
 namespace Paxos.Backup.Format;
 

@@ -1,7 +1,7 @@
 using Paxos.Backup.Reading;
 using Paxos.Backup.Writing;
-using Paxos.Protocol.Encoding;
-using Paxos.Protocol.Log;
+using Paxos.Consensus.Log;
+using Paxos.Primitives.Encoding;
 
 namespace Paxos.Backup.Origins;
 
@@ -10,7 +10,7 @@ namespace Paxos.Backup.Origins;
 /// <param name="RestoredAt">
 /// The state of this history's cluster from which the next one was restored. Null for the newest cluster, or if no archived log says it.
 /// </param>
-internal sealed record Ancestor(History History, Slot? SharedTo, Origin? RestoredAt)
+public sealed record Ancestor(History History, Slot? SharedTo, Origin? RestoredAt)
 {
     // The uploader commits its record after each upload, so the first segments after a backup have it.
     private const int SegmentsSearchedMax = 8;

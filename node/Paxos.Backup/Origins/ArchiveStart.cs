@@ -1,10 +1,10 @@
 using Paxos.Backup.Format;
 using Paxos.Backup.Reading;
 using Paxos.Backup.Storage;
-using Paxos.Protocol.Lifecycle;
-using Paxos.Protocol.Log;
-using Paxos.Protocol.Messages;
-using Paxos.Protocol.Store.Engine;
+using Paxos.Consensus.Log;
+using Paxos.Consensus.Starting;
+using Paxos.Serving.Messages;
+using Paxos.Store.Engine;
 
 namespace Paxos.Backup.Origins;
 
@@ -48,7 +48,7 @@ internal static class ArchiveStart
 }
 
 /// <summary>The settings and the archives contradict each other, so the cluster waits for its owner.</summary>
-internal sealed class StartWaitException(StartDecision decision, string message) : BackupException(message)
+public sealed class StartWaitException(StartDecision decision, string message) : BackupException(message)
 {
     public StartDecision Decision => decision;
 

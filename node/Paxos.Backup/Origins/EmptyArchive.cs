@@ -9,7 +9,7 @@ namespace Paxos.Backup.Origins;
 /// Decides whether a restore source is really empty, as on a first deployment. In doubt it is treated as not empty, because starting with
 /// an empty store would hide the loss of the data.
 /// </summary>
-public static class EmptyArchive
+internal static class EmptyArchive
 {
     /// <summary>The file that a user creates to confirm that an empty folder is the archive, not an unmounted mount point.</summary>
     public const string Marker = ".allow-empty";

@@ -1,16 +1,16 @@
 using Paxos.Backup.Format;
 using Paxos.Backup.Storage;
-using Paxos.Protocol;
-using Paxos.Protocol.Lifecycle;
-using Paxos.Protocol.Log;
-using Paxos.Protocol.Messages;
+using Paxos.Consensus.Log;
+using Paxos.Consensus.Starting;
+using Paxos.Primitives;
+using Paxos.Serving.Messages;
 
 namespace Paxos.Backup.Origins;
 
 /// <summary>Responds to a blank learner with the state that <see cref="StartRule"/> lets it start from.</summary>
 /// <param name="source">The setting <c>restore-from</c>; null without it.</param>
 /// <param name="openOwn">Opens the archive to which the cluster will write; null if it has none.</param>
-internal sealed class LearnerStart(OriginSource? source, Func<Archive>? openOwn)
+public sealed class LearnerStart(OriginSource? source, Func<Archive>? openOwn)
 {
     // Loading a source takes a whole restore, and a waiting learner asks every few seconds.
     private StartWaitException? lastWait;

@@ -5,11 +5,11 @@ using Paxos.Backup.Etcd;
 using Paxos.Backup.Format;
 using Paxos.Backup.Reading;
 using Paxos.Backup.Storage;
-using Paxos.Protocol.Lifecycle;
-using Paxos.Protocol.Log;
-using Paxos.Protocol.Messages;
-using Paxos.Protocol.Store;
-using Paxos.Protocol.Store.Engine;
+using Paxos.Consensus.Log;
+using Paxos.Consensus.Starting;
+using Paxos.Serving.Messages;
+using Paxos.Store;
+using Paxos.Store.Engine;
 
 namespace Paxos.Backup.Origins;
 
@@ -29,12 +29,12 @@ public sealed record OriginSource(ArchiveAccess Access, RestorePoint Point, long
     public bool IsOptional => AllowsEmpty && Point == new RestorePoint();
 
     /// <summary>Whether the owner has given no <see cref="Bump"/>, so that the clock gives the revision.</summary>
-    internal bool JumpsByClock { get; init; }
+    public bool JumpsByClock { get; init; }
 
     /// <summary>What a snapshot file must fit; null for no limits.</summary>
-    internal RestoreLimits? Limits { get; init; }
+    public RestoreLimits? Limits { get; init; }
 
-    internal RestoreSetting Setting => IsOptional ? RestoreSetting.OrBlank : RestoreSetting.Explicit;
+    public RestoreSetting Setting => IsOptional ? RestoreSetting.OrBlank : RestoreSetting.Explicit;
 
     /// <summary>Splits <c>SOURCE#POINT</c>.</summary>
     /// <exception cref="BackupException">The text is malformed.</exception>

@@ -1,8 +1,8 @@
 using Paxos.Backup.Format;
 using Paxos.Backup.Reading;
 using Paxos.Backup.Storage;
-using Paxos.Protocol.Lifecycle;
-using Paxos.Protocol.Log;
+using Paxos.Consensus.Log;
+using Paxos.Consensus.Starting;
 
 namespace Paxos.Backup.Origins;
 

@@ -1,11 +1,11 @@
 using System.Diagnostics;
 using Paxos.Backup.Format;
-using Paxos.Protocol.Encoding;
+using Paxos.Primitives.Encoding;
 
 namespace Paxos.Backup.Reading;
 
 /// <summary>What a restore of the newest state would meet. The names are shown to users, and the numeric values are serialized.</summary>
-internal enum RestoreOutcome : byte
+public enum RestoreOutcome : byte
 {
     Restorable = 0,
     NoBackup = 1,
@@ -32,7 +32,7 @@ internal enum RestoreOutcome : byte
 }
 
 /// <summary>What the archive's owner should do. The names are shown to users.</summary>
-internal enum ArchiveAdvice
+public enum ArchiveAdvice
 {
     None,
 
@@ -48,7 +48,7 @@ internal enum ArchiveAdvice
 }
 
 /// <summary>The answer to "with these settings and keys, what would happen if all disks were lost now?" (rule H6 in protocol.md).</summary>
-internal sealed record ArchiveVerdict(RestoreOutcome Outcome)
+public sealed record ArchiveVerdict(RestoreOutcome Outcome)
 {
     /// <summary>The history that was judged; null if none could be chosen.</summary>
     public HistoryId? History { get; init; }

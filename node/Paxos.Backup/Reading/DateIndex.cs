@@ -1,12 +1,12 @@
 using Paxos.Backup.Format;
-using Paxos.Protocol.Log;
+using Paxos.Consensus.Log;
 
 namespace Paxos.Backup.Reading;
 
 /// <summary>Where a point in time lies in a history (the archived log of one timeline of a cluster).</summary>
 /// <param name="Targets">Empty if the time is outside the history; several if the dates are ambiguous.</param>
 /// <param name="Ambiguity">The backward clock step that makes the targets unreliable; null if there is none.</param>
-public sealed record DateLookup(IReadOnlyList<RecoveryTarget> Targets, ClockStep? Ambiguity);
+internal sealed record DateLookup(IReadOnlyList<RecoveryTarget> Targets, ClockStep? Ambiguity);
 
 /// <summary>
 /// Maps the target time of a point-in-time recovery to a position in the archived log. The log's timestamps come from the leader's wall
@@ -19,7 +19,7 @@ public sealed record DateLookup(IReadOnlyList<RecoveryTarget> Targets, ClockStep
 /// 2. It splits the log at backward and paired steps into runs, within which timestamps only increase.
 /// 3. <c>Find</c> returns a target for each run that contains the time, and a corrected one for each wrong-clock period that does.
 /// </remarks>
-public sealed class DateIndex
+internal sealed class DateIndex
 {
     // Smaller backward steps are not paired with a forward step, because every leader election causes one of that size.
     private static readonly TimeSpan MatchedStepMin = TimeSpan.FromSeconds(5);

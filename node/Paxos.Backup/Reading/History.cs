@@ -1,5 +1,5 @@
 using Paxos.Backup.Format;
-using Paxos.Protocol.Log;
+using Paxos.Consensus.Log;
 
 namespace Paxos.Backup.Reading;
 
@@ -13,10 +13,10 @@ public sealed record History(
 {
     public HistoryId Id => Archive.Id;
 
-    internal IReadOnlyList<HistoryTag> Tags { get; init; } = [];
+    public IReadOnlyList<HistoryTag> Tags { get; init; } = [];
 
     /// <summary>Whether its owner has abandoned it, and nothing was uploaded since.</summary>
-    internal bool IsAbandoned => Tags.Any(tag => tag.Kind == TagKind.Abandoned && tag.Slot >= End);
+    public bool IsAbandoned => Tags.Any(tag => tag.Kind == TagKind.Abandoned && tag.Slot >= End);
 
     /// <summary>Whether the cluster is a replica that has begun a copy since its newest base backup.</summary>
     internal bool EndsInCopy => Tags.Any(tag => tag.Kind == TagKind.Copy && (Bases.Count == 0 || tag.Slot > Bases[^1].Slot));

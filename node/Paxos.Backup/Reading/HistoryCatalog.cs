@@ -102,7 +102,7 @@ public sealed class HistoryCatalog
         [.. histories.Where(history => !histories.Any(other => other.Supersedes(history)))];
 
     /// <summary>The histories that a descendant with a backup continues. Until it has one, they have the newest restorable state.</summary>
-    internal static List<History> FindSuperseded(IReadOnlyList<History> histories)
+    public static List<History> FindSuperseded(IReadOnlyList<History> histories)
     {
         var superseded = new List<History>();
         foreach (var history in histories.Where(history => history.Bases.Count > 0))

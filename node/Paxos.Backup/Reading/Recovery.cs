@@ -1,6 +1,6 @@
 using Paxos.Backup.Format;
 using Paxos.Backup.Storage;
-using Paxos.Protocol.Store.Engine;
+using Paxos.Store.Engine;
 
 namespace Paxos.Backup.Reading;
 

@@ -1,6 +1,6 @@
 using Paxos.Backup.Format;
-using Paxos.Protocol.Log;
-using Paxos.Protocol.Store;
+using Paxos.Consensus.Log;
+using Paxos.Store;
 
 namespace Paxos.Backup.Reading;
 

@@ -1,8 +1,8 @@
 using Paxos.Backup.Format;
 using Paxos.Backup.Storage;
-using Paxos.Protocol.Encoding;
-using Paxos.Protocol.Snapshots;
-using Paxos.Protocol.Store.Engine;
+using Paxos.Primitives.Encoding;
+using Paxos.Serving.Snapshots;
+using Paxos.Store.Engine;
 
 namespace Paxos.Backup.Reading;
 
@@ -51,10 +51,10 @@ public sealed class Replay
     public LogGap? Gap { get; private set; }
 
     /// <summary>The time up to which the state has all writes. For a replica that is when it was last current with its source.</summary>
-    internal DateTimeOffset CurrentAt => ReplicaRecovery.FindCurrentAt(State.Store.Replica) is { } at && at < Date ? at : Date;
+    public DateTimeOffset CurrentAt => ReplicaRecovery.FindCurrentAt(State.Store.Replica) is { } at && at < Date ? at : Date;
 
     /// <summary>Whether the state is that of a replica that was behind its source.</summary>
-    internal bool IsLagging => Date - CurrentAt > ReplicaRecovery.LagMax;
+    public bool IsLagging => Date - CurrentAt > ReplicaRecovery.LagMax;
 
     /// <summary>The last state so far that was not a replica's incomplete copy; null if there was none.</summary>
     internal CompleteState? LastComplete { get; private set; }

@@ -1,7 +1,8 @@
 using Paxos.Backup.Storage;
-using Paxos.Protocol.Log;
-using Paxos.Protocol.Store;
-using Paxos.Protocol.Store.Engine;
+using Paxos.Consensus.Log;
+using Paxos.Primitives.Modes;
+using Paxos.Store;
+using Paxos.Store.Engine;
 
 namespace Paxos.Backup.Reading;
 

@@ -1,6 +1,6 @@
 using Paxos.Backup.Format;
 using Paxos.Backup.Storage;
-using Paxos.Protocol.Log;
+using Paxos.Consensus.Log;
 
 namespace Paxos.Backup.Reading;
 

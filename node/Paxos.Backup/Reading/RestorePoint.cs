@@ -1,7 +1,7 @@
 using System.Globalization;
 using Paxos.Backup.Format;
 using Paxos.Backup.Storage;
-using Paxos.Protocol.Log;
+using Paxos.Consensus.Log;
 
 namespace Paxos.Backup.Reading;
 
@@ -31,9 +31,9 @@ public sealed record RestorePoint
     /// <summary>The name of a base backup, as in <see cref="BaseName.Title"/>.</summary>
     public string? Backup { get; init; }
 
-    internal bool NamesHistory => this is not { ClusterId: null, Timeline: null, Running: null, Backup: null };
+    public bool NamesHistory => this is not { ClusterId: null, Timeline: null, Running: null, Backup: null };
 
-    internal bool IsNewest => this is { At: null, Revision: null, Slot: null, Backup: null };
+    public bool IsNewest => this is { At: null, Revision: null, Slot: null, Backup: null };
 
     /// <summary>The exact point from which a cluster was restored (its origin).</summary>
     public static RestorePoint Of(Origin origin) =>

@@ -1,8 +1,8 @@
 using Microsoft.Win32.SafeHandles;
 using Paxos.Backup.Storage;
-using Paxos.Protocol.Store;
-using Paxos.Protocol.Store.Engine;
-using Paxos.Protocol.Store.Values;
+using Paxos.Store;
+using Paxos.Store.Engine;
+using Paxos.Store.Values;
 
 namespace Paxos.Backup.Reading;
 

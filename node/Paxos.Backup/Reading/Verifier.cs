@@ -1,6 +1,6 @@
 using Paxos.Backup.Format;
 using Paxos.Backup.Storage;
-using Paxos.Protocol.Log;
+using Paxos.Consensus.Log;
 
 namespace Paxos.Backup.Reading;
 
@@ -13,15 +13,15 @@ public sealed record Verification(int Proven, long Revisions, IReadOnlyList<stri
     public HistoryId History { get; init; }
 
     /// <summary>What a restore of the newest state would meet; null if that was not judged.</summary>
-    internal ArchiveVerdict? Verdict { get; init; }
+    public ArchiveVerdict? Verdict { get; init; }
 
     /// <summary>The last slot that the history had.</summary>
-    internal Slot End { get; init; }
+    public Slot End { get; init; }
 
     /// <summary>Why the archive lacks the newest state of its running cluster; null if it does not, or no cluster was asked.</summary>
-    internal string? Shortfall { get; init; }
+    public string? Shortfall { get; init; }
 
-    internal bool IsGood => Damage.Count == 0 && Verdict?.IsRestorable != false && Shortfall is null;
+    public bool IsGood => Damage.Count == 0 && Verdict?.IsRestorable != false && Shortfall is null;
 
     /// <summary>The result as text for the user.</summary>
     public string Describe(TimeSpan took) => (Damage.Count > 0 ? string.Join('\n', Damage)
@@ -35,7 +35,7 @@ public sealed record Verification(int Proven, long Revisions, IReadOnlyList<stri
 /// Verifies an archive: replays the log of one timeline (history) and compares each base backup with the result. After damage it continues
 /// from the next intact backup.
 /// </summary>
-public sealed class Verifier
+internal sealed class Verifier
 {
     private readonly History history;
     private readonly WorkProgress progress;

@@ -3,8 +3,8 @@ using Google.Protobuf;
 using Paxos.Backup.Format;
 using Paxos.Backup.Reading;
 using Paxos.Backup.Storage;
+using Paxos.Consensus.Log;
 using Paxos.Node.Protos;
-using Paxos.Protocol.Log;
 
 namespace Paxos.Backup.Secrets;
 
@@ -12,7 +12,7 @@ namespace Paxos.Backup.Secrets;
 /// A cluster's CA and passwords in an archive. They lie in the folder of its first timeline and hold for all of them. Each change is a new
 /// object, because a locked bucket refuses to overwrite. Every call may throw <see cref="BackupException"/>.
 /// </summary>
-internal sealed class CredentialObjects(Archive archive, ulong clusterId)
+public sealed class CredentialObjects(Archive archive, ulong clusterId)
 {
     public const string FolderName = "credentials/";
 

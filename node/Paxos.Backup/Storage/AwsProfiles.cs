@@ -4,7 +4,7 @@ namespace Paxos.Backup.Storage;
 
 /// <summary>The settings in AWS's files <c>config</c> and <c>credentials</c>, or in a shell's variables. The last value wins.</summary>
 /// <param name="source">Where they are from, for messages.</param>
-public sealed partial class AwsProfiles(string source)
+internal sealed partial class AwsProfiles(string source)
 {
     /// <summary>The default profile, which also gets the settings before the first section.</summary>
     public const string Default = "default";

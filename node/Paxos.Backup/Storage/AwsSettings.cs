@@ -1,7 +1,7 @@
 namespace Paxos.Backup.Storage;
 
 /// <summary>S3 settings from AWS environment variables and profiles. A variable overrides a profile, as in AWS's own tools.</summary>
-public sealed class AwsSettings
+internal sealed class AwsSettings
 {
     internal const string KeyId = "AWS_ACCESS_KEY_ID";
     internal const string Secret = "AWS_SECRET_ACCESS_KEY";

@@ -106,7 +106,7 @@ public sealed class FolderStore(string root) : IObjectStore
 
     private static bool IsAbandoned(FileInfo temporaryFile) => temporaryFile.LastWriteTimeUtc < DateTime.UtcNow.AddDays(-1);
 
-    internal static string CreateFolder(string path)
+    public static string CreateFolder(string path)
     {
         if (!Directory.Exists(path))
         {
@@ -155,7 +155,7 @@ public sealed class FolderStore(string root) : IObjectStore
 }
 
 /// <summary>The size limit of archive objects. Learners write nothing larger, so nothing larger is read into memory.</summary>
-public static class ObjectSize
+internal static class ObjectSize
 {
     public const int BytesMax = 32 << 20;
 

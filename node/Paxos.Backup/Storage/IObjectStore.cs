@@ -37,4 +37,4 @@ public class BackupException(string message, Exception? cause = null) : Exceptio
 }
 
 /// <summary>An object of an archive is missing, or is not what was written.</summary>
-public sealed class DamagedArchiveException(string message) : BackupException(message);
+internal sealed class DamagedArchiveException(string message) : BackupException(message);

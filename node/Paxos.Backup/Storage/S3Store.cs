@@ -7,7 +7,7 @@ using Amazon.S3.Model;
 namespace Paxos.Backup.Storage;
 
 /// <summary>An object store in a bucket of S3 or an S3-compatible service.</summary>
-public sealed class S3Store : IObjectStore
+internal sealed class S3Store : IObjectStore
 {
     /// <summary>The timeout of one call, including retries. An 8 MiB object then needs at least 140 KiB/s.</summary>
     internal static readonly TimeSpan CallTimeout = TimeSpan.FromSeconds(60);

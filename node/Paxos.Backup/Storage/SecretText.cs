@@ -3,7 +3,7 @@ using Paxos.Api.Text;
 namespace Paxos.Backup.Storage;
 
 /// <summary>Reads the small files with keys, credentials and certificates. Errors never include their content.</summary>
-public static class SecretText
+internal static class SecretText
 {
     // A system's bundle of CAs has about 200 KiB.
     private const int BytesMax = 2 << 20;

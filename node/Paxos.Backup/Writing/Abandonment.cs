@@ -5,7 +5,7 @@ using Paxos.Backup.Storage;
 namespace Paxos.Backup.Writing;
 
 /// <summary>Sets a history aside, so that only a restore that names it takes it. None of its backups or log is deleted.</summary>
-internal static class Abandonment
+public static class Abandonment
 {
     /// <param name="running">The history of the cluster that the caller is connected to, if any.</param>
     /// <param name="isForced">Whether it may be newer or more intact than those that remain.</param>

@@ -1,7 +1,7 @@
 using Paxos.Backup.Format;
 using Paxos.Backup.Reading;
 using Paxos.Backup.Storage;
-using Paxos.Protocol.Log;
+using Paxos.Consensus.Log;
 
 namespace Paxos.Backup.Writing;
 
@@ -14,7 +14,7 @@ namespace Paxos.Backup.Writing;
 /// gaps and conflicting overlaps, checks that the newest base backup is complete and that no object is cut off, and adds the damage that
 /// <c>paxosctl backup verify</c> has recorded. Damage is reported in <c>Tail</c>, and leads to a new base backup.
 /// </remarks>
-internal sealed class ArchiveAudit
+public sealed class ArchiveAudit
 {
     private readonly ClusterArchive history;
     private readonly IReadOnlySet<(SegmentName, SegmentName)> verifiedOverlaps;

@@ -1,9 +1,9 @@
 using Paxos.Backup.Format;
 using Paxos.Backup.Reading;
 using Paxos.Backup.Storage;
-using Paxos.Protocol;
-using Paxos.Protocol.Encoding;
-using Paxos.Protocol.Log;
+using Paxos.Consensus.Log;
+using Paxos.Primitives;
+using Paxos.Primitives.Encoding;
 
 namespace Paxos.Backup.Writing;
 
@@ -13,10 +13,10 @@ namespace Paxos.Backup.Writing;
 public sealed record ArchiverHost(ILearnerDisk Disk, string Url, Func<Archive> Open, TimeProvider Time, Prng Random, Action<string> Warn)
 {
     /// <summary>What the node's settings would restore from this archive.</summary>
-    internal RestorePoint RestorePoint { get; init; } = new();
+    public RestorePoint RestorePoint { get; init; } = new();
 
     /// <summary>Reads the keys of the automatic restore from this archive; null if they are the archive's own.</summary>
-    internal Func<ArchiveKeys>? ReadRestoreKeys { get; init; }
+    public Func<ArchiveKeys>? ReadRestoreKeys { get; init; }
 }
 
 /// <summary>

@@ -37,7 +37,7 @@ public enum VerificationState
 /// <summary>For how long the oldest write that is not archived has waited.</summary>
 /// <param name="SinceApplied">Since this learner applied it.</param>
 /// <param name="SinceProposed">By its timestamp. It includes the time before the write arrived, but depends on wall clocks.</param>
-public readonly record struct ArchiveLag(TimeSpan SinceApplied, TimeSpan SinceProposed)
+internal readonly record struct ArchiveLag(TimeSpan SinceApplied, TimeSpan SinceProposed)
 {
     public TimeSpan Total => SinceApplied > SinceProposed ? SinceApplied : SinceProposed;
 }
@@ -56,16 +56,16 @@ public sealed record ArchiveHealth(
     public bool IsHealthy => Condition == ArchiveCondition.Healthy;
 
     /// <summary>What a restore would meet; null until an uploader has judged the archive.</summary>
-    internal ArchiveVerdict? Verdict { get; init; }
+    public ArchiveVerdict? Verdict { get; init; }
 
     /// <summary>Whether uploads fail, or writes have waited for longer than they may.</summary>
-    internal bool IsStalled { get; init; }
+    public bool IsStalled { get; init; }
 
     /// <summary>The time of the newest state that can be restored, which for a replica is its source's; null if unknown.</summary>
-    internal DateTimeOffset? RestorableTo { get; init; }
+    public DateTimeOffset? RestorableTo { get; init; }
 
     /// <summary>Evaluates the health. This is a pure function.</summary>
-    public static ArchiveHealth Evaluate(
+    internal static ArchiveHealth Evaluate(
         ArchiveProgress progress, LearnerPosition? position, ArchiveLag lag, ArchiveOptions options, DateTimeOffset now)
     {
         // The replicated archiving state. Its Marker has the timeline's start, and its Tail the newest base backup and the log's end.

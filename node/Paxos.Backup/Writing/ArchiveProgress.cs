@@ -1,5 +1,4 @@
 using Paxos.Backup.Format;
-using Paxos.Protocol.Log;
 
 namespace Paxos.Backup.Writing;
 

@@ -1,7 +1,7 @@
 using Paxos.Backup.Format;
 using Paxos.Backup.Reading;
-using Paxos.Protocol.Encoding;
-using Paxos.Protocol.Log;
+using Paxos.Consensus.Log;
+using Paxos.Primitives.Encoding;
 
 namespace Paxos.Backup.Writing;
 

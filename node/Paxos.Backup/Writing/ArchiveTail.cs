@@ -1,5 +1,5 @@
 using Paxos.Backup.Format;
-using Paxos.Protocol.Log;
+using Paxos.Consensus.Log;
 
 namespace Paxos.Backup.Writing;
 

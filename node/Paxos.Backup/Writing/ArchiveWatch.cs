@@ -1,7 +1,7 @@
 using Paxos.Backup.Format;
 using Paxos.Backup.Reading;
 using Paxos.Backup.Storage;
-using Paxos.Protocol.Log;
+using Paxos.Consensus.Log;
 
 namespace Paxos.Backup.Writing;
 
@@ -9,7 +9,7 @@ namespace Paxos.Backup.Writing;
 /// Reads where the archive ends while a learner's cluster does not serve. What the learner remembers of it may be old, and an archive that
 /// still grows shows a majority that serves out of its reach. One instance belongs to one outage.
 /// </summary>
-internal sealed class ArchiveWatch(Func<Archive> open, ulong clusterId, TimeSpan uploadInterval, TimeProvider time)
+public sealed class ArchiveWatch(Func<Archive> open, ulong clusterId, TimeSpan uploadInterval, TimeProvider time)
 {
     private static readonly TimeSpan ReadInterval = TimeSpan.FromSeconds(3);
 
@@ -71,9 +71,9 @@ internal sealed class ArchiveWatch(Func<Archive> open, ulong clusterId, TimeSpan
 
 /// <param name="Slot">The last slot of the history that a restore would take; null until it has been read.</param>
 /// <param name="Failure">Why the last reading failed.</param>
-internal sealed record ArchiveEnd(ArchiveMotion Motion, ulong? Slot = null, DateTimeOffset? LastWrite = null, string? Failure = null);
+public sealed record ArchiveEnd(ArchiveMotion Motion, ulong? Slot = null, DateTimeOffset? LastWrite = null, string? Failure = null);
 
-internal enum ArchiveMotion
+public enum ArchiveMotion
 {
     /// <summary>It is too early to tell.</summary>
     Watched,

@@ -1,7 +1,7 @@
 using System.IO.Hashing;
 using System.Text;
 using Paxos.Backup.Storage;
-using Paxos.Protocol.Log;
+using Paxos.Consensus.Log;
 
 namespace Paxos.Backup.Writing;
 

@@ -1,6 +1,6 @@
-using Paxos.Protocol.Encoding;
-using Paxos.Protocol.Log;
-using Paxos.Protocol.Snapshots;
+using Paxos.Consensus.Log;
+using Paxos.Primitives.Encoding;
+using Paxos.Serving.Snapshots;
 
 namespace Paxos.Backup.Writing;
 

@@ -1,6 +1,6 @@
 using Paxos.Backup.Format;
-using Paxos.Protocol.Encoding;
-using Paxos.Protocol.Snapshots;
+using Paxos.Primitives.Encoding;
+using Paxos.Serving.Snapshots;
 
 namespace Paxos.Backup.Writing;
 

@@ -1,8 +1,9 @@
-using Paxos.Protocol.Learning;
-using Paxos.Protocol.Log;
-using Paxos.Protocol.Roles;
-using Paxos.Protocol.Snapshots;
-using Paxos.Protocol.Store;
+using Paxos.Consensus.Log;
+using Paxos.Primitives.Encoding;
+using Paxos.Serving.Learning;
+using Paxos.Serving.Roles;
+using Paxos.Serving.Snapshots;
+using Paxos.Store;
 
 namespace Paxos.Backup.Writing;
 
@@ -43,10 +44,10 @@ public interface IOpenSnapshot : IDisposable
 
     /// <summary>Does one step of computing the manifest. With key-value separation that takes a pass over the values.</summary>
     /// <returns>Whether the manifest is known, so that chunks can be read.</returns>
-    /// <exception cref="Protocol.Encoding.EncodingException">It is damaged.</exception>
+    /// <exception cref="EncodingException">It is damaged.</exception>
     public bool Prepare() => true;
 
-    /// <exception cref="Protocol.Encoding.EncodingException">It is damaged.</exception>
+    /// <exception cref="EncodingException">It is damaged.</exception>
     public SnapshotChunk ReadChunk(int index);
 }
 
@@ -79,11 +80,11 @@ public sealed record LearnerPosition(string Name, ulong ClusterId, Slot AppliedT
     public int Rank => Learners.Count(name => string.CompareOrdinal(name, Name) < 0);
 
     /// <summary>The cluster's relation to its source.</summary>
-    internal ReplicaState Replica { get; init; } = ReplicaState.Initial;
+    public ReplicaState Replica { get; init; } = ReplicaState.Initial;
 
     /// <summary>Reads a learner's position, and takes its new writes.</summary>
     /// <returns>Null while the learner has no configuration, is being restored, or has diverged from the other learners.</returns>
-    internal static LearnerPosition? Of(Learner learner, IReadOnlyList<string> learners, bool hasSeenOtherLearners, CommitDate now)
+    public static LearnerPosition? Of(Learner learner, IReadOnlyList<string> learners, bool hasSeenOtherLearners, CommitDate now)
     {
         if (learner is not { Configuration: { } cluster, IsRestorePending: false, DivergedReason: "", Store: var store, Id.Name: var name })
         {

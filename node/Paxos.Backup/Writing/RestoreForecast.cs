@@ -1,7 +1,7 @@
 using Paxos.Backup.Format;
 using Paxos.Backup.Reading;
 using Paxos.Backup.Storage;
-using Paxos.Protocol.Log;
+using Paxos.Consensus.Log;
 
 namespace Paxos.Backup.Writing;
 
@@ -9,7 +9,7 @@ namespace Paxos.Backup.Writing;
 /// Plans the restore of the newest state without running it, for the archive's health, <c>backup list</c> and <c>backup verify</c>. The
 /// history is chosen by the restore's own <see cref="HistoryCatalog"/>. Of the log it lists only what follows the newest base backup.
 /// </summary>
-internal sealed class RestoreForecast
+public sealed class RestoreForecast
 {
     // Where each history ended at the last call, so that the logs of former clusters are not listed again and again.
     private Dictionary<HistoryId, Slot> knownEnds = [];

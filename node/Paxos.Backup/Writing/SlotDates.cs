@@ -1,4 +1,4 @@
-using Paxos.Protocol.Log;
+using Paxos.Consensus.Log;
 
 namespace Paxos.Backup.Writing;
 
@@ -10,7 +10,7 @@ namespace Paxos.Backup.Writing;
 /// Only samples are kept. A slot's date is that of the next sample, minus the cluster time (the log's monotonic clock) between the two.
 /// Cluster time never runs faster than real time, so an estimate may be late but never early.
 /// </remarks>
-public sealed class SlotDates
+internal sealed class SlotDates
 {
     // Three hours of samples; beyond that, every second one is dropped.
     private const int SamplesMax = 100_000;

@@ -1,4 +1,4 @@
-using Paxos.Protocol.Log;
+using Paxos.Consensus.Log;
 
 namespace Paxos.Backup.Writing;
 

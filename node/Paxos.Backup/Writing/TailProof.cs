@@ -1,6 +1,6 @@
 using Paxos.Backup.Format;
 using Paxos.Backup.Reading;
-using Paxos.Protocol.Log;
+using Paxos.Consensus.Log;
 
 namespace Paxos.Backup.Writing;
 

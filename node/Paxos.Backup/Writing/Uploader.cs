@@ -1,5 +1,5 @@
 using System.Diagnostics;
-using Paxos.Protocol.Log;
+using Paxos.Consensus.Log;
 
 namespace Paxos.Backup.Writing;
 

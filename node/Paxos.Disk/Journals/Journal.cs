@@ -1,7 +1,7 @@
+using Paxos.Consensus.Log;
 using Paxos.Disk.Segments;
-using Paxos.Protocol;
-using Paxos.Protocol.Encoding;
-using Paxos.Protocol.Log;
+using Paxos.Primitives;
+using Paxos.Primitives.Encoding;
 
 namespace Paxos.Disk.Journals;
 
@@ -16,7 +16,7 @@ namespace Paxos.Disk.Journals;
 /// entries can be fetched again.
 /// For one thread. After a <see cref="DiskException"/> it must not be used again, because what is on disk is not known then.
 /// </remarks>
-internal sealed class Journal : IDisposable
+public sealed class Journal : IDisposable
 {
     private readonly IDisk disk;
     private readonly JournalOptions options;
@@ -76,7 +76,7 @@ internal sealed class Journal : IDisposable
     /// </param>
     /// <exception cref="DataFolderException">A later version of this program has written a segment.</exception>
     /// <exception cref="DiskException">The disk fails, or a new journal finds no space.</exception>
-    public static JournalOpenResult Open(IDisk disk, JournalOptions options)
+    internal static JournalOpenResult Open(IDisk disk, JournalOptions options)
     {
         options.Validate();
         var index = new JournalIndex(options.ExtentBytes);
@@ -131,13 +131,13 @@ internal sealed class Journal : IDisposable
     /// The segments that may be deleted when nothing about the slots up to <paramref name="trimmedTo"/> is needed any more: whole ones from
     /// the oldest on, never the last.
     /// </summary>
-    public TrimPlan PlanTrim(Slot trimmedTo) => segments.PlanTrim(trimmedTo);
+    internal TrimPlan PlanTrim(Slot trimmedTo) => segments.PlanTrim(trimmedTo);
 
     /// <summary>
     /// Deletes the segments of a plan, oldest first. The superblock (the data folder's metadata) must already record the plan, so that
     /// recovery is correct whichever segments a crash leaves behind.
     /// </summary>
-    public void DeleteSegments(TrimPlan plan)
+    internal void DeleteSegments(TrimPlan plan)
     {
         EnterWriting();
         segments.Delete(plan);

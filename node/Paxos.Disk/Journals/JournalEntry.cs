@@ -1,7 +1,7 @@
+using Paxos.Consensus.Messages;
 using Paxos.Disk.Segments;
-using Paxos.Protocol;
-using Paxos.Protocol.Encoding;
-using Paxos.Protocol.Messages;
+using Paxos.Primitives;
+using Paxos.Primitives.Encoding;
 
 namespace Paxos.Disk.Journals;
 

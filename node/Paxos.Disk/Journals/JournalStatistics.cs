@@ -1,7 +1,7 @@
 namespace Paxos.Disk.Journals;
 
 /// <summary>A journal's counters and sync latencies, for the status and metrics. A group is one group commit.</summary>
-internal sealed record JournalStatistics
+public sealed record JournalStatistics
 {
     /// <summary>Groups written since startup, excluding empty end markers (seals).</summary>
     public long Groups { get; init; }

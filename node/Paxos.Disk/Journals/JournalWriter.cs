@@ -1,6 +1,6 @@
+using Paxos.Consensus.Messages;
 using Paxos.Disk.Segments;
-using Paxos.Protocol;
-using Paxos.Protocol.Messages;
+using Paxos.Primitives;
 
 namespace Paxos.Disk.Journals;
 
@@ -18,7 +18,7 @@ namespace Paxos.Disk.Journals;
 /// <param name="writeSuperblockRecord">Durably stores a record in the superblock (metadata file). The writing thread calls it.</param>
 /// <param name="deliver">Takes messages that are ready to send. Either thread calls it.</param>
 /// <param name="onReleased">The writing thread calls it when it has delivered messages.</param>
-internal sealed class JournalWriter(
+public sealed class JournalWriter(
     Journal journal,
     Action<DurableRecord> writeSuperblockRecord,
     Action<IReadOnlyList<Envelope>> deliver,
@@ -159,7 +159,7 @@ internal sealed class JournalWriter(
     }
 
     /// <summary>Chooses what is written next. It stays in the queue until <see cref="Release"/>.</summary>
-    public JournalGroup Gather()
+    internal JournalGroup Gather()
     {
         lock (gate)
         {
@@ -184,7 +184,7 @@ internal sealed class JournalWriter(
 
     /// <summary>Makes the journal's part of a group durable.</summary>
     /// <returns>False, and nothing has happened, when the disk has no space.</returns>
-    public bool TryWrite(JournalGroup group)
+    internal bool TryWrite(JournalGroup group)
     {
         if (group.Encoded.Count > 0)
         {
@@ -216,7 +216,7 @@ internal sealed class JournalWriter(
 
     /// <summary>Dequeues a group that <see cref="TryWrite"/> has written, and releases the messages that depend on it.</summary>
     /// <exception cref="DiskException">The superblock cannot be written: the process must exit.</exception>
-    public void Release(JournalGroup group)
+    internal void Release(JournalGroup group)
     {
         foreach (var entry in Dequeue(group.Entries.Count))
         {

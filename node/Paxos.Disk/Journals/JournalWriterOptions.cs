@@ -4,7 +4,7 @@ namespace Paxos.Disk.Journals;
 /// The timings and queue limits of the journal writer. A group is the batch of records in one group commit; a seal is an empty group which
 /// proves that the previous one was written completely.
 /// </summary>
-internal sealed record JournalWriterOptions
+public sealed record JournalWriterOptions
 {
     /// <summary>
     /// The backlog of records, in bytes, at which the role gets no more work. They are in memory twice, as batches and encoded. Default:
@@ -40,7 +40,7 @@ internal sealed record JournalWriterOptions
 }
 
 /// <summary>What the thread that writes a journal does next.</summary>
-internal enum JournalWork
+public enum JournalWork
 {
     /// <summary>Writes the oldest entries that wait, and releases their messages.</summary>
     WriteGroup = 0,

@@ -1,7 +1,7 @@
+using Paxos.Consensus.Log;
+using Paxos.Consensus.Messages;
 using Paxos.Disk.Segments;
-using Paxos.Protocol;
-using Paxos.Protocol.Log;
-using Paxos.Protocol.Messages;
+using Paxos.Primitives;
 
 namespace Paxos.Disk.Journals;
 
@@ -9,7 +9,7 @@ namespace Paxos.Disk.Journals;
 /// Reads an acceptor's votes for a range of slots from its journal. A slot may have several records: the last one wins, and a damaged group
 /// (group commit) invalidates the earlier ones (rule V2 in protocol.md). Only one group and the response are in memory at a time.
 /// </summary>
-internal sealed class VoteReader
+public sealed class VoteReader
 {
     private readonly JournalReadRequest request;
     private readonly IReadOnlyList<JournalExtent> extents;

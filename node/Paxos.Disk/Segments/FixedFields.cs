@@ -1,6 +1,6 @@
 using System.Buffers.Binary;
-using Paxos.Protocol.Encoding;
-using Paxos.Protocol.Log;
+using Paxos.Consensus.Log;
+using Paxos.Primitives.Encoding;
 
 namespace Paxos.Disk.Segments;
 

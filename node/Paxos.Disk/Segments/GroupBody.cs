@@ -1,5 +1,5 @@
 using System.Buffers.Binary;
-using Paxos.Protocol.Encoding;
+using Paxos.Primitives.Encoding;
 
 namespace Paxos.Disk.Segments;
 

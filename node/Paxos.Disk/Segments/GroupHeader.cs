@@ -1,6 +1,6 @@
 using System.IO.Hashing;
-using Paxos.Protocol.Encoding;
-using Paxos.Protocol.Log;
+using Paxos.Consensus.Log;
+using Paxos.Primitives.Encoding;
 
 namespace Paxos.Disk.Segments;
 
@@ -118,7 +118,7 @@ internal sealed record GroupHeader(
 /// A range that covers every slot that the group's records are about; null when they are about none.
 /// </param>
 /// <param name="HighestBallot">The highest ballot in its records; <see cref="Ballot.Zero"/> when there is none.</param>
-internal readonly record struct GroupSummary(SlotRange? Slots, Ballot HighestBallot)
+public readonly record struct GroupSummary(SlotRange? Slots, Ballot HighestBallot)
 {
     /// <summary>The summary of a group without slots or ballots.</summary>
     public static GroupSummary None => default;

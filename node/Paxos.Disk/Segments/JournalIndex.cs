@@ -1,4 +1,4 @@
-using Paxos.Protocol.Log;
+using Paxos.Consensus.Log;
 
 namespace Paxos.Disk.Segments;
 
@@ -7,7 +7,7 @@ namespace Paxos.Disk.Segments;
 /// <param name="Offset">Where the first group begins.</param>
 /// <param name="Bytes">Their size; 0 for a single group that was found damaged at startup, which is not read again.</param>
 /// <param name="Summary">The slot range and the highest ballot of the groups' records.</param>
-internal readonly record struct JournalExtent(string Segment, int Offset, int Bytes, ulong FirstSequence, GroupSummary Summary)
+public readonly record struct JournalExtent(string Segment, int Offset, int Bytes, ulong FirstSequence, GroupSummary Summary)
 {
     public int End => Offset + Bytes;
 
@@ -19,13 +19,13 @@ internal readonly record struct JournalExtent(string Segment, int Offset, int By
 /// of the journal and not the number of slots. One thread adds and removes; any thread may search.
 /// </summary>
 /// <param name="extentBytes">The size at which an extent is closed.</param>
-internal sealed class JournalIndex(int extentBytes)
+public sealed class JournalIndex(int extentBytes)
 {
     private readonly Lock gate = new();
     private readonly List<JournalExtent> extents = [];
 
     /// <summary>Appends an intact group.</summary>
-    public void Add(string segment, long offset, GroupHeader header)
+    internal void Add(string segment, long offset, GroupHeader header)
     {
         lock (gate)
         {

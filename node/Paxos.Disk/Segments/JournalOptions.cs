@@ -3,7 +3,7 @@ namespace Paxos.Disk.Segments;
 /// <summary>
 /// The sizes of a journal (write-ahead log), and whether it is synced. A group is the batch of records in one group commit.
 /// </summary>
-internal sealed record JournalOptions
+public sealed record JournalOptions
 {
     /// <summary>
     /// The size of a segment file, a multiple of <see cref="Blocks.Size"/>. Larger segments roll over less often, but the last one is

@@ -1,5 +1,5 @@
 using System.IO.Hashing;
-using Paxos.Protocol.Encoding;
+using Paxos.Primitives.Encoding;
 
 namespace Paxos.Disk.Segments;
 

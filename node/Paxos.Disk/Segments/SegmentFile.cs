@@ -7,7 +7,7 @@ namespace Paxos.Disk.Segments;
 /// A segment file of the journal, opened for reading. Unreadable blocks count as damaged. A group is the batch of records in one group
 /// commit.
 /// </summary>
-internal sealed class SegmentFile : IDisposable
+public sealed class SegmentFile : IDisposable
 {
     private const string Prefix = "segment-";
     private const int ReadChunkBytes = 1024 * 1024;
@@ -39,7 +39,7 @@ internal sealed class SegmentFile : IDisposable
     public long Length { get; }
 
     /// <summary>The first intact copy of the header; null when both are damaged.</summary>
-    public SegmentHeader? Header { get; }
+    internal SegmentHeader? Header { get; }
 
     /// <summary>The name of the segment that begins with the group <paramref name="firstSequence"/>.</summary>
     public static string NameOf(ulong firstSequence) =>
@@ -49,7 +49,7 @@ internal sealed class SegmentFile : IDisposable
     public static bool IsSegment(string name) => name.StartsWith(Prefix, StringComparison.Ordinal);
 
     /// <summary>The intact group header at <paramref name="offset"/> whose group fits in the file, or null.</summary>
-    public GroupHeader? HeaderAt(long offset)
+    internal GroupHeader? HeaderAt(long offset)
     {
         if (offset + Blocks.Size > Length || !file.TryRead(offset, block))
         {
@@ -62,7 +62,7 @@ internal sealed class SegmentFile : IDisposable
     }
 
     /// <summary>The records of the group at <paramref name="offset"/>, or null when they are damaged.</summary>
-    public IReadOnlyList<ReadOnlyMemory<byte>>? RecordsAt(long offset, GroupHeader header)
+    internal IReadOnlyList<ReadOnlyMemory<byte>>? RecordsAt(long offset, GroupHeader header)
     {
         var body = new byte[header.BodyLength];
         return file.TryRead(offset + GroupHeader.Size, body) && XxHash128.HashToUInt128(body) == header.BodyHash
@@ -73,7 +73,7 @@ internal sealed class SegmentFile : IDisposable
     /// <summary>
     /// The first group header from <paramref name="offset"/> on whose number lies above the given one.
     /// </summary>
-    public (long Offset, GroupHeader Header)? FindHeader(long offset, ulong above)
+    internal (long Offset, GroupHeader Header)? FindHeader(long offset, ulong above)
     {
         for (; offset + Blocks.Size <= Length; offset += Blocks.Size)
         {

@@ -4,7 +4,7 @@ namespace Paxos.Disk.Segments;
 /// Preallocates the journal's segment files: allocated, zero-filled and synced, so that the fdatasync of a group commit ("group") writes
 /// only data blocks. It works in bounded steps, because commits run on the same thread.
 /// </summary>
-internal sealed class SegmentPreparer : IDisposable
+public sealed class SegmentPreparer : IDisposable
 {
     private const string ReadyPrefix = "prepared-";
     private const string UnfinishedName = "preparing";

@@ -1,7 +1,7 @@
 namespace Paxos.Disk.Storage;
 
 /// <summary>Prefetches on a second core during recovery: reading and hashing do not depend on the state being rebuilt.</summary>
-internal static class ReadAhead
+public static class ReadAhead
 {
     /// <summary>
     /// Like <c>Select</c>, but the next result is made on another thread while the caller uses the present one. One call of

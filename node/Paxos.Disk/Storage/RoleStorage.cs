@@ -1,9 +1,9 @@
+using Paxos.Consensus.Log;
+using Paxos.Consensus.Messages;
 using Paxos.Disk.Journals;
 using Paxos.Disk.Segments;
-using Paxos.Protocol;
-using Paxos.Protocol.Encoding;
-using Paxos.Protocol.Log;
-using Paxos.Protocol.Messages;
+using Paxos.Primitives;
+using Paxos.Primitives.Encoding;
 
 namespace Paxos.Disk.Storage;
 
@@ -11,7 +11,7 @@ namespace Paxos.Disk.Storage;
 /// A role's durable state: its superblock (metadata file) and its journal, opened in a crash-safe order. A group is the batch of records in
 /// one group commit. Storage that cannot be trusted is quarantined: the acceptor never votes with it again.
 /// </summary>
-internal sealed class RoleStorage
+public sealed class RoleStorage
 {
     private readonly SuperblockFile file;
 
@@ -250,14 +250,14 @@ internal sealed class RoleStorage
 /// <summary>Whose data a folder is to hold.</summary>
 /// <param name="NodeName">The node, such as <c>acceptor1</c>.</param>
 /// <param name="RoleName">The role, such as <c>acceptor</c>.</param>
-internal sealed record DataFolderOwner(string NodeName, string RoleName);
+public sealed record DataFolderOwner(string NodeName, string RoleName);
 
 /// <summary>The state recovered from a role's folder at startup.</summary>
 /// <param name="Storage">The open state; null when it cannot be trusted.</param>
 /// <param name="Records">The records recovered from the superblock, the identity first.</param>
 /// <param name="QuarantineReason">Why the disk must not vote again, for a person; null when it may.</param>
 /// <param name="TornBytes">Bytes of a write that a crash cut short.</param>
-internal sealed record RecoveredRole(
+public sealed record RecoveredRole(
     RoleStorage? Storage, IReadOnlyList<DurableRecord> Records, string? QuarantineReason, long TornBytes)
 {
     /// <summary>The journal's records, in order. They are read lazily, so enumerating can throw the same exceptions as opening.</summary>

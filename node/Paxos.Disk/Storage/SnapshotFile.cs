@@ -1,9 +1,9 @@
 using System.Buffers.Binary;
 using System.Globalization;
 using System.IO.Hashing;
-using Paxos.Protocol.Encoding;
-using Paxos.Protocol.Log;
-using Paxos.Protocol.Snapshots;
+using Paxos.Consensus.Log;
+using Paxos.Primitives.Encoding;
+using Paxos.Serving.Snapshots;
 
 namespace Paxos.Disk.Storage;
 
@@ -11,7 +11,7 @@ namespace Paxos.Disk.Storage;
 /// A finished snapshot on disk: its chunks, the addresses of its separated values, its manifest, and a trailer. Separated values are stored
 /// in value files, outside the snapshot (key-value separation).
 /// </summary>
-internal sealed class SnapshotFile : IDisposable
+public sealed class SnapshotFile : IDisposable
 {
     /// <summary>Bytes of the trailer: magic 8, length of the manifest 8, length of the file 8.</summary>
     public const int TrailerBytes = 24;

@@ -1,7 +1,8 @@
-using Paxos.Protocol.Encoding;
-using Paxos.Protocol.Log;
-using Paxos.Protocol.Messages;
-using Paxos.Protocol.Snapshots;
+using Paxos.Consensus.Log;
+using Paxos.Consensus.Messages;
+using Paxos.Primitives.Encoding;
+using Paxos.Serving.Messages;
+using Paxos.Serving.Snapshots;
 
 namespace Paxos.Disk.Storage;
 
@@ -11,7 +12,7 @@ namespace Paxos.Disk.Storage;
 /// a time.
 /// </summary>
 /// <param name="kept">How many finished snapshots to keep, at least 1.</param>
-internal sealed class SnapshotFolder(IDisk disk, int kept) : IDisposable
+public sealed class SnapshotFolder(IDisk disk, int kept) : IDisposable
 {
     private const string TemporaryName = "snapshot.new";
 

@@ -1,5 +1,5 @@
-using Paxos.Protocol.Encoding;
-using Paxos.Protocol.Log;
+using Paxos.Consensus.Log;
+using Paxos.Primitives.Encoding;
 
 namespace Paxos.Disk.Storage;
 
@@ -7,7 +7,7 @@ namespace Paxos.Disk.Storage;
 /// The contents of the metadata file in an acceptor's or learner's data folder, like PostgreSQL's <c>pg_control</c>: who owns the folder,
 /// and the state that must survive when old segments of the journal (write-ahead log) are deleted, which is called trimming.
 /// </summary>
-internal sealed record Superblock
+public sealed record Superblock
 {
     public const int IdentityBytesMax = 64 * 1024;
 

@@ -1,7 +1,7 @@
 using System.Buffers.Binary;
 using System.IO.Hashing;
-using Paxos.Protocol.Encoding;
-using Paxos.Protocol.Log;
+using Paxos.Consensus.Log;
+using Paxos.Primitives.Encoding;
 
 namespace Paxos.Disk.Storage;
 
@@ -10,7 +10,7 @@ namespace Paxos.Disk.Storage;
 /// A write goes to two of them, and after an fdatasync to the other two, so that one intact pair always exists. The layout is in
 /// docs/internals/disk-format.md.
 /// </summary>
-internal sealed class SuperblockFile(IDisk disk)
+public sealed class SuperblockFile(IDisk disk)
 {
     public const string Name = "superblock";
 
@@ -295,14 +295,14 @@ internal sealed class SuperblockFile(IDisk disk)
 }
 
 /// <summary>The result of reading the superblock.</summary>
-internal abstract record SuperblockReadResult
+public abstract record SuperblockReadResult
 {
     private SuperblockReadResult()
     {
     }
 
     /// <summary>There is none: the folder is fresh.</summary>
-    public sealed record Missing : SuperblockReadResult;
+    internal sealed record Missing : SuperblockReadResult;
 
     /// <summary>At least two good copies of the newest state.</summary>
     /// <param name="Superblock">The newest durable state.</param>
@@ -311,8 +311,8 @@ internal abstract record SuperblockReadResult
 
     /// <summary>Fewer than two good copies: what the disk promised is not known any more.</summary>
     /// <param name="Reason">What is damaged, for a person.</param>
-    public sealed record Quarantined(string Reason) : SuperblockReadResult;
+    internal sealed record Quarantined(string Reason) : SuperblockReadResult;
 
     /// <summary>A later version of this program wrote it.</summary>
-    public sealed record NewerFormat(uint FormatVersion) : SuperblockReadResult;
+    internal sealed record NewerFormat(uint FormatVersion) : SuperblockReadResult;
 }

@@ -1,6 +1,6 @@
 using System.Collections.Concurrent;
 using System.Globalization;
-using Paxos.Protocol.Store.Values;
+using Paxos.Store.Values;
 
 namespace Paxos.Disk.Storage;
 
@@ -9,7 +9,7 @@ namespace Paxos.Disk.Storage;
 /// system call and the next sync reports a failed write. On a disk failure, reads return false and other calls throw
 /// <see cref="DiskException"/>.
 /// </summary>
-internal sealed class ValueFolder : IValueFiles, IDisposable
+public sealed class ValueFolder : IValueFiles, IDisposable
 {
     private const string Prefix = "values-";
     private const int BufferBytes = 1 << 20;

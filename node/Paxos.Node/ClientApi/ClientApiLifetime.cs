@@ -2,8 +2,8 @@ using Paxos.Node.ClientApi.Etcd;
 using Paxos.Node.ClientApi.Requests;
 using Paxos.Node.EventLoop;
 using Paxos.Node.Network.Connections;
-using Paxos.Protocol;
-using Paxos.Protocol.Roles;
+using Paxos.Primitives;
+using Paxos.Serving.Roles;
 
 namespace Paxos.Node.ClientApi;
 

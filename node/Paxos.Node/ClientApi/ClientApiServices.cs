@@ -8,7 +8,7 @@ using Paxos.Node.ClientApi.Requests;
 using Paxos.Node.EventLoop;
 using Paxos.Node.Network.Connections;
 using Paxos.Node.Settings;
-using Paxos.Protocol;
+using Paxos.Primitives;
 
 namespace Paxos.Node.ClientApi;
 

@@ -4,7 +4,7 @@ using Paxos.Node.Network.Peers;
 using Paxos.Node.Protos;
 using Paxos.Node.Settings;
 using Paxos.Node.Telemetry;
-using Paxos.Protocol.Health;
+using Paxos.Serving.Health;
 
 namespace Paxos.Node.ClientApi;
 

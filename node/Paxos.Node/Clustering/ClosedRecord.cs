@@ -1,12 +1,12 @@
 using Paxos.Api.Files;
+using Paxos.Consensus.Log;
+using Paxos.Consensus.Messages;
 using Paxos.Disk;
 using Paxos.Node.Backup.Restore;
 using Paxos.Node.EventLoop;
 using Paxos.Node.Network.Peers;
 using Paxos.Node.Settings;
-using Paxos.Protocol;
-using Paxos.Protocol.Log;
-using Paxos.Protocol.Messages;
+using Paxos.Primitives;
 
 namespace Paxos.Node.Clustering;
 

@@ -2,8 +2,7 @@ using Paxos.Node.Backup.Restore;
 using Paxos.Node.ClientApi.Requests;
 using Paxos.Node.Network.Peers;
 using Paxos.Node.Settings;
-using Paxos.Protocol;
-using Paxos.Protocol.Health;
+using Paxos.Primitives;
 
 namespace Paxos.Node.Clustering;
 

@@ -4,8 +4,8 @@ using Paxos.Node.EventLoop;
 using Paxos.Node.Settings;
 using Paxos.Node.Settings.Etcd;
 using Paxos.Node.Telemetry;
-using Paxos.Protocol;
-using Paxos.Protocol.Roles;
+using Paxos.Primitives;
+using Paxos.Serving.Roles;
 
 namespace Paxos.Node.Clustering;
 

@@ -1,10 +1,10 @@
 using Grpc.Core;
+using Paxos.Consensus.Roles;
 using Paxos.Node.ClientApi;
 using Paxos.Node.EventLoop;
 using Paxos.Node.Protos;
 using Paxos.Node.Settings;
 using Paxos.Node.Telemetry;
-using Paxos.Protocol.Roles;
 
 namespace Paxos.Node.Clustering;
 

@@ -1,7 +1,7 @@
 using System.Diagnostics.CodeAnalysis;
 using Microsoft.Extensions.DependencyInjection.Extensions;
 using Paxos.Node.Settings;
-using Paxos.Protocol;
+using Paxos.Primitives;
 
 namespace Paxos.Node.EventLoop;
 

@@ -1,8 +1,8 @@
+using Paxos.Consensus.Messages;
+using Paxos.Consensus.Nodes;
 using Paxos.Disk;
 using Paxos.Node.Disk.Threads;
-using Paxos.Protocol;
-using Paxos.Protocol.Messages;
-using Paxos.Protocol.Nodes;
+using Paxos.Primitives;
 
 namespace Paxos.Node.EventLoop;
 

@@ -1,6 +1,6 @@
+using Paxos.Consensus.Gossip.Swim;
+using Paxos.Consensus.Nodes;
 using Paxos.Node.Disk.Threads;
-using Paxos.Protocol.Gossip.Swim;
-using Paxos.Protocol.Nodes;
 
 namespace Paxos.Node.EventLoop;
 

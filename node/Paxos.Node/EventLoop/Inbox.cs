@@ -1,5 +1,5 @@
 using Paxos.Node.Disk.Linux;
-using Paxos.Protocol;
+using Paxos.Primitives;
 
 namespace Paxos.Node.EventLoop;
 

@@ -1,8 +1,8 @@
+using Paxos.Consensus.Log;
+using Paxos.Consensus.Messages;
+using Paxos.Consensus.Nodes;
 using Paxos.Disk.Storage;
-using Paxos.Protocol.Log;
-using Paxos.Protocol.Messages;
-using Paxos.Protocol.Nodes;
-using Paxos.Protocol.Roles;
+using Paxos.Serving.Roles;
 
 namespace Paxos.Node.EventLoop;
 

@@ -1,7 +1,8 @@
+using Paxos.Consensus.Messages;
 using Paxos.Node.Disk.Threads;
-using Paxos.Protocol;
-using Paxos.Protocol.Encoding;
-using Paxos.Protocol.Messages;
+using Paxos.Primitives;
+using Paxos.Primitives.Encoding;
+using Paxos.Serving.Messages;
 
 namespace Paxos.Node.EventLoop;
 

@@ -2,8 +2,8 @@ using Paxos.Disk;
 using Paxos.Node.Disk.Linux;
 using Paxos.Node.Settings;
 using Paxos.Node.Telemetry.Logging;
-using Paxos.Protocol;
-using Paxos.Protocol.Encoding;
+using Paxos.Primitives;
+using Paxos.Primitives.Encoding;
 
 namespace Paxos.Node.EventLoop;
 

@@ -1,7 +1,7 @@
-using Paxos.Protocol;
-using Paxos.Protocol.Gossip;
-using Paxos.Protocol.Roles;
-using Paxos.Protocol.Timing;
+using Paxos.Consensus.Gossip;
+using Paxos.Primitives;
+using Paxos.Primitives.Timing;
+using Paxos.Serving.Roles;
 
 namespace Paxos.Node.EventLoop;
 

@@ -1,7 +1,7 @@
 using Paxos.Node.Telemetry.Events;
 using Paxos.Node.Telemetry.Logging;
-using Paxos.Protocol;
-using Paxos.Protocol.Messages;
+using Paxos.Primitives;
+using Paxos.Serving.Messages;
 
 namespace Paxos.Node.EventLoop;
 

@@ -1,6 +1,6 @@
 using System.Threading.Channels;
-using Paxos.Protocol;
-using Paxos.Protocol.Nodes;
+using Paxos.Consensus.Nodes;
+using Paxos.Primitives;
 
 namespace Paxos.Node.EventLoop;
 

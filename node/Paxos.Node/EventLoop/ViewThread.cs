@@ -1,5 +1,5 @@
-using Paxos.Protocol;
-using Paxos.Protocol.Store.Views;
+using Paxos.Primitives;
+using Paxos.Store.Views;
 
 namespace Paxos.Node.EventLoop;
 

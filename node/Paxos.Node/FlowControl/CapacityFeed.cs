@@ -1,10 +1,11 @@
+using Paxos.Consensus.Roles;
 using Paxos.Node.EventLoop;
 using Paxos.Node.Settings;
 using Paxos.Node.Telemetry;
-using Paxos.Protocol;
-using Paxos.Protocol.FlowControl;
-using Paxos.Protocol.Roles;
-using Paxos.Protocol.Store;
+using Paxos.Primitives;
+using Paxos.Serving.Roles;
+using Paxos.Store;
+using Paxos.Store.Capacity;
 
 namespace Paxos.Node.FlowControl;
 

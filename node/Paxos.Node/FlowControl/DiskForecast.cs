@@ -1,6 +1,6 @@
 using Paxos.Disk.Segments;
 using Paxos.Node.Disk.Linux;
-using Paxos.Protocol.Roles;
+using Paxos.Serving.Roles;
 
 namespace Paxos.Node.FlowControl;
 

@@ -1,4 +1,4 @@
-using Paxos.Protocol.Roles;
+using Paxos.Serving.Roles;
 
 namespace Paxos.Node.FlowControl;
 

@@ -1,4 +1,4 @@
-using Paxos.Protocol.FlowControl;
+using Paxos.Serving.FlowControl;
 
 namespace Paxos.Node.FlowControl;
 

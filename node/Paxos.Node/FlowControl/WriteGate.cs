@@ -1,5 +1,6 @@
-using Paxos.Protocol.FlowControl;
-using Paxos.Protocol.Store;
+using Paxos.Serving.FlowControl;
+using Paxos.Store;
+using Paxos.Store.Capacity;
 
 namespace Paxos.Node.FlowControl;
 

@@ -1,8 +1,8 @@
 using System.Runtime.InteropServices;
 using Paxos.Node.EventLoop;
 using Paxos.Node.Telemetry;
-using Paxos.Protocol;
-using Paxos.Protocol.Roles;
+using Paxos.Primitives;
+using Paxos.Serving.Roles;
 
 namespace Paxos.Node.Hosting;
 

@@ -1,7 +1,7 @@
+using Paxos.Consensus.Links;
 using Paxos.Node.Backup.Restore;
 using Paxos.Node.EventLoop;
 using Paxos.Node.Settings;
-using Paxos.Protocol.Links;
 
 namespace Paxos.Node.Hosting;
 

@@ -2,7 +2,7 @@ using Paxos.Node.EventLoop;
 using Paxos.Node.Settings;
 using Paxos.Node.Telemetry;
 using Paxos.Node.Telemetry.Logging;
-using Paxos.Protocol.Roles;
+using Paxos.Serving.Roles;
 
 namespace Paxos.Node.Hosting;
 

@@ -1,3 +1,11 @@
+using Paxos.Consensus.Gossip;
+using Paxos.Consensus.Gossip.Swim;
+using Paxos.Consensus.Links;
+using Paxos.Consensus.Log;
+using Paxos.Consensus.Messages;
+using Paxos.Consensus.Nodes;
+using Paxos.Consensus.Roles;
+using Paxos.Consensus.Starting;
 using Paxos.Disk;
 using Paxos.Disk.Segments;
 using Paxos.Disk.Storage;
@@ -8,15 +16,9 @@ using Paxos.Node.Settings;
 using Paxos.Node.Telemetry.Health;
 using Paxos.Node.Telemetry.Logging;
 using Paxos.Node.Telemetry.Metering;
-using Paxos.Protocol;
-using Paxos.Protocol.Gossip;
-using Paxos.Protocol.Gossip.Swim;
-using Paxos.Protocol.Lifecycle;
-using Paxos.Protocol.Links;
-using Paxos.Protocol.Log;
-using Paxos.Protocol.Messages;
-using Paxos.Protocol.Nodes;
-using Paxos.Protocol.Roles;
+using Paxos.Primitives;
+using Paxos.Serving;
+using Paxos.Serving.Roles;
 
 namespace Paxos.Node.Hosting;
 

@@ -6,9 +6,10 @@ using Paxos.Node.ClientApi.Users;
 using Paxos.Node.EventLoop;
 using Paxos.Node.Replication;
 using Paxos.Node.Settings;
-using Paxos.Protocol.Lifecycle;
-using Paxos.Protocol.Messages;
-using Paxos.Protocol.Store;
+using Paxos.Primitives.Modes;
+using Paxos.Serving.Lifecycle;
+using Paxos.Serving.Messages;
+using Paxos.Store;
 
 namespace Paxos.Node.Lifecycle;
 

@@ -1,7 +1,7 @@
 using Paxos.Node.EventLoop;
 using Paxos.Node.Settings;
 using Paxos.Node.Telemetry;
-using Paxos.Protocol;
+using Paxos.Primitives;
 
 namespace Paxos.Node.Lifecycle;
 

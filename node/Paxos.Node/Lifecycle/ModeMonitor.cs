@@ -4,10 +4,10 @@ using Paxos.Node.Network.Peers;
 using Paxos.Node.Replication;
 using Paxos.Node.Settings;
 using Paxos.Node.Telemetry;
-using Paxos.Protocol;
-using Paxos.Protocol.Health;
-using Paxos.Protocol.Roles;
-using Paxos.Protocol.Store;
+using Paxos.Primitives;
+using Paxos.Primitives.Modes;
+using Paxos.Serving.Health;
+using Paxos.Serving.Roles;
 
 namespace Paxos.Node.Lifecycle;
 

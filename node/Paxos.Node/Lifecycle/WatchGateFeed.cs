@@ -1,7 +1,7 @@
 using Paxos.Node.ClientApi.Etcd.Watching;
 using Paxos.Node.EventLoop;
 using Paxos.Node.Replication;
-using Paxos.Protocol;
+using Paxos.Primitives;
 
 namespace Paxos.Node.Lifecycle;
 

@@ -4,6 +4,7 @@ using Microsoft.AspNetCore.Connections;
 using Microsoft.AspNetCore.Server.Kestrel.Transport.Sockets;
 using Microsoft.Extensions.DependencyInjection.Extensions;
 using Microsoft.Extensions.Options;
+using Paxos.Consensus.Links;
 using Paxos.Node.EventLoop;
 using Paxos.Node.Network.Connections;
 using Paxos.Node.Network.Peers;
@@ -13,8 +14,7 @@ using Paxos.Node.Settings.Etcd;
 using Paxos.Node.Settings.Memory;
 using Paxos.Node.Telemetry.Logging;
 using Paxos.Node.Telemetry.Metering;
-using Paxos.Protocol;
-using Paxos.Protocol.Links;
+using Paxos.Primitives;
 
 namespace Paxos.Node.Network;
 

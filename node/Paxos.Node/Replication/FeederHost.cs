@@ -6,9 +6,10 @@ using Paxos.Node.EventLoop;
 using Paxos.Node.FlowControl;
 using Paxos.Node.Replication.Source;
 using Paxos.Node.Telemetry;
-using Paxos.Protocol.Messages;
-using Paxos.Protocol.Replicating;
-using Paxos.Protocol.Store;
+using Paxos.Primitives.Modes;
+using Paxos.Replication;
+using Paxos.Serving.Messages;
+using Paxos.Store;
 
 namespace Paxos.Node.Replication;
 

@@ -3,9 +3,9 @@ using Paxos.Node.ClientApi.Etcd;
 using Paxos.Node.ClientApi.Requests;
 using Paxos.Node.ClientApi.Users;
 using Paxos.Node.Replication.Source;
-using Paxos.Protocol.Messages;
-using Paxos.Protocol.Replicating;
-using Paxos.Protocol.Store;
+using Paxos.Replication;
+using Paxos.Serving.Messages;
+using Paxos.Store;
 
 namespace Paxos.Node.Replication;
 

@@ -1,6 +1,7 @@
 using Paxos.Node.Protos;
-using Paxos.Protocol.Replicating;
-using Paxos.Protocol.Store;
+using Paxos.Primitives.Modes;
+using Paxos.Replication;
+using Paxos.Store;
 
 namespace Paxos.Node.Replication;
 

@@ -1,8 +1,8 @@
 using Grpc.Core;
 using Paxos.Node.Protos;
 using Paxos.Node.Settings;
-using Paxos.Protocol.Replicating;
-using Paxos.Protocol.Store;
+using Paxos.Replication;
+using Paxos.Store;
 
 namespace Paxos.Node.Replication;
 

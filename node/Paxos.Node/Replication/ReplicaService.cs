@@ -7,12 +7,13 @@ using Paxos.Node.ClientApi.Users;
 using Paxos.Node.Protos;
 using Paxos.Node.Replication.Source;
 using Paxos.Node.Settings;
-using Paxos.Protocol.Encoding;
-using Paxos.Protocol.Messages;
-using Paxos.Protocol.Replicating;
-using Paxos.Protocol.Store;
-using Paxos.Protocol.Store.Codecs;
-using Paxos.Protocol.Store.Engine;
+using Paxos.Primitives.Encoding;
+using Paxos.Primitives.Modes;
+using Paxos.Replication;
+using Paxos.Serving.Messages;
+using Paxos.Store;
+using Paxos.Store.Codecs;
+using Paxos.Store.Engine;
 
 namespace Paxos.Node.Replication;
 

@@ -3,7 +3,7 @@ using Paxos.Node.Network.Connections;
 using Paxos.Node.Replication.Source;
 using Paxos.Node.Settings;
 using Paxos.Node.Telemetry;
-using Paxos.Protocol;
+using Paxos.Primitives;
 
 namespace Paxos.Node.Replication;
 

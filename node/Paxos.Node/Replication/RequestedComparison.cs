@@ -1,9 +1,9 @@
 using Google.Protobuf;
 using Grpc.Core;
 using Paxos.Node.Protos;
-using Paxos.Protocol.Replicating;
-using Paxos.Protocol.Store;
-using KeyValue = Paxos.Protocol.Store.KeyValue;
+using Paxos.Replication;
+using Paxos.Store;
+using KeyValue = Paxos.Store.KeyValue;
 
 namespace Paxos.Node.Replication;
 

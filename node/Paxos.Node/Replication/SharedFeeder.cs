@@ -1,12 +1,13 @@
 using System.Security.Cryptography;
 using Paxos.Api.Status;
+using Paxos.Consensus.Starting;
 using Paxos.Node.Settings;
 using Paxos.Node.Telemetry;
 using Paxos.Node.Telemetry.Metering;
-using Paxos.Protocol;
-using Paxos.Protocol.Lifecycle;
-using Paxos.Protocol.Replicating;
-using Paxos.Protocol.Store;
+using Paxos.Primitives;
+using Paxos.Primitives.Modes;
+using Paxos.Replication;
+using Paxos.Store;
 
 namespace Paxos.Node.Replication;
 

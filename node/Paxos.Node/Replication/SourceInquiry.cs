@@ -1,7 +1,7 @@
 using Grpc.Core;
 using Paxos.Node.Replication.Source;
-using Paxos.Protocol.Replicating;
-using Paxos.Protocol.Store;
+using Paxos.Replication;
+using Paxos.Store;
 
 namespace Paxos.Node.Replication;
 

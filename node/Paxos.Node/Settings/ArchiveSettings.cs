@@ -4,6 +4,7 @@ using Paxos.Backup.Origins;
 using Paxos.Backup.Reading;
 using Paxos.Backup.Storage;
 using Paxos.Backup.Writing;
+using Paxos.Primitives;
 
 namespace Paxos.Node.Settings;
 
@@ -162,7 +163,7 @@ internal static class ArchiveSettings
 
     // Nodes without the learner role accept but ignore these settings, so that all nodes can share one settings file.
     private static string? ReadForLearner(GivenSettings settings, Setting setting) =>
-        settings.HasRole(Protocol.Role.Learner) ? settings.Optional(setting) : null;
+        settings.HasRole(Role.Learner) ? settings.Optional(setting) : null;
 
     private static bool IsValidRestoreSource(string text)
     {

@@ -1,6 +1,6 @@
 using System.Diagnostics.CodeAnalysis;
 using System.Globalization;
-using Paxos.Protocol;
+using Paxos.Primitives;
 
 namespace Paxos.Node.Settings;
 

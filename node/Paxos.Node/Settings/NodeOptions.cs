@@ -1,9 +1,10 @@
 using System.Net;
 using Paxos.Backup.Origins;
+using Paxos.Consensus.Gossip;
+using Paxos.Consensus.Reports;
 using Paxos.Node.Settings.Memory;
-using Paxos.Protocol;
-using Paxos.Protocol.Gossip;
-using Paxos.Protocol.Reports;
+using Paxos.Primitives;
+using Paxos.Serving;
 
 namespace Paxos.Node.Settings;
 

@@ -1,8 +1,9 @@
 using System.Globalization;
 using System.Net;
 using Paxos.Api.Text;
-using Paxos.Protocol;
-using Paxos.Protocol.Gossip;
+using Paxos.Consensus.Gossip;
+using Paxos.Primitives;
+using Paxos.Serving;
 
 namespace Paxos.Node.Settings;
 

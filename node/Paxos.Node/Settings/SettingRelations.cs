@@ -1,5 +1,5 @@
-using Paxos.Protocol;
-using Paxos.Protocol.Log;
+using Paxos.Consensus.Log;
+using Paxos.Primitives;
 
 namespace Paxos.Node.Settings;
 

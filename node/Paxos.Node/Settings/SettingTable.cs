@@ -1,6 +1,6 @@
 using System.Globalization;
-using Paxos.Protocol;
-using Paxos.Protocol.Gossip;
+using Paxos.Consensus.Gossip;
+using Paxos.Serving;
 
 namespace Paxos.Node.Settings;
 

@@ -1,7 +1,7 @@
+using Paxos.Consensus.Gossip;
+using Paxos.Consensus.Reports;
 using Paxos.Node.Settings.Memory;
-using Paxos.Protocol.FlowControl;
-using Paxos.Protocol.Gossip;
-using Paxos.Protocol.Reports;
+using Paxos.Store.Capacity;
 
 namespace Paxos.Node.Telemetry;
 

@@ -2,12 +2,12 @@ using System.Globalization;
 using System.IO.Hashing;
 using System.Text;
 using Paxos.Api.Status;
-using Paxos.Protocol.FlowControl;
-using Paxos.Protocol.Gossip;
-using Paxos.Protocol.Health;
-using Paxos.Protocol.Log;
-using Paxos.Protocol.Reports;
-using Paxos.Protocol.Store;
+using Paxos.Consensus.Log;
+using Paxos.Primitives.Modes;
+using Paxos.Serving.FlowControl;
+using Paxos.Serving.Health;
+using Paxos.Store;
+using Paxos.Store.Capacity;
 
 namespace Paxos.Node.Telemetry;
 

@@ -7,7 +7,7 @@ namespace Paxos.Administration.Connections;
 /// <param name="Reason">A clause with the endpoint and the cause, without a full stop.</param>
 /// <param name="MayHaveHappened">Whether a change may have been made although no response came.</param>
 /// <param name="TryAnotherEndpoint">Whether another client node may succeed.</param>
-internal sealed record CallFailure(string Reason, int ExitCode, bool MayHaveHappened, bool TryAnotherEndpoint)
+public sealed record CallFailure(string Reason, int ExitCode, bool MayHaveHappened, bool TryAnotherEndpoint)
 {
     // The trailer in which a node that rejects a request describes the cluster's state.
     private const string ClusterHealthTrailer = "paxos-service";

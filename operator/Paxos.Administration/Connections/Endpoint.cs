@@ -10,7 +10,7 @@ namespace Paxos.Administration.Connections;
 /// The address of a client node (a server with the client role, which serves the gRPC API), and how paxosctl connects to it.
 /// </summary>
 /// <param name="Host">A host name or an address; an IPv6 address has no brackets.</param>
-internal readonly record struct Endpoint(string Host, int Port)
+public readonly record struct Endpoint(string Host, int Port)
 {
     /// <summary>In <c>--endpoints</c>, it precedes the name of a Swarm stack.</summary>
     public const string StackScheme = "swarm://";

@@ -15,7 +15,7 @@ namespace Paxos.Administration.Connections;
 /// handshakes itself, to know whether the server has ever responded. Until then no request can have been executed, so even a write is safe
 /// to retry elsewhere.
 /// </summary>
-internal sealed class EndpointChannel : IDisposable
+public sealed class EndpointChannel : IDisposable
 {
     // While users or roles are being modified, etcd may reject a token that it has just issued.
     private const int LoginAttemptsMax = 3;
@@ -69,7 +69,7 @@ internal sealed class EndpointChannel : IDisposable
         Backups = new Backups.BackupsClient(channel);
         Usage = new Usage.UsageClient(channel);
         Activity = new Activity.ActivityClient(channel);
-        Store = new Store.StoreClient(channel);
+        Store = new Node.Protos.Store.StoreClient(channel);
         Node = new ClientNode.ClientNodeClient(channel);
         Acceptors = new Acceptors.AcceptorsClient(channel);
         Etcd = new EtcdServices(channel);
@@ -89,7 +89,7 @@ internal sealed class EndpointChannel : IDisposable
     public CallInvoker Invoker => channel.CreateCallInvoker();
 
     /// <summary>The calls of client.proto on the store.</summary>
-    public Store.StoreClient Store { get; }
+    public Node.Protos.Store.StoreClient Store { get; }
 
     public ClientNode.ClientNodeClient Node { get; }
 
@@ -262,7 +262,7 @@ internal sealed class EndpointChannel : IDisposable
 }
 
 /// <summary>The services of etcd's API at one endpoint.</summary>
-internal sealed class EtcdServices(GrpcChannel channel)
+public sealed class EtcdServices(GrpcChannel channel)
 {
     public KV.KVClient Keys { get; } = new(channel);
 

@@ -11,7 +11,7 @@ namespace Paxos.Administration.Connections;
 /// secret, and is only a hint: a stack is removed without paxosctl, and another server may then have its ports.
 /// </summary>
 /// <remarks>A line has the ports, a space and the folder. build/in-docker.sh reads it too.</remarks>
-internal sealed class KnownStacks(Func<string, string?> readVariable)
+public sealed class KnownStacks(Func<string, string?> readVariable)
 {
     /// <summary>Each folder with the same ports costs a handshake.</summary>
     private const int StacksMax = 8;

@@ -5,7 +5,7 @@ using Paxos.Node.Protos.Etcd;
 namespace Paxos.Administration.Connections;
 
 /// <summary>Adds the user's auth token to each call of a channel. Logs in first if there is no token yet.</summary>
-internal sealed class LoginHandler(
+public sealed class LoginHandler(
     HttpMessageHandler inner, Credentials credentials, Func<AuthenticateRequest, Task<AuthenticateResponse>> authenticate)
     : DelegatingHandler(inner)
 {

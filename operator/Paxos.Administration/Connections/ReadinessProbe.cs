@@ -7,7 +7,7 @@ namespace Paxos.Administration.Connections;
 /// <summary>Checks nodes' readiness at their <c>/readyz</c> endpoints.</summary>
 /// <param name="timeout">The longest time that one node may take to respond.</param>
 /// <param name="tls">Null for plaintext.</param>
-internal sealed class ReadinessProbe(TimeSpan timeout, ClientTls? tls = null) : IDisposable
+public sealed class ReadinessProbe(TimeSpan timeout, ClientTls? tls = null) : IDisposable
 {
     // A longer response cannot come from a node, so it is not shown. A restore that waits may list several histories.
     private const int ReasonLengthMax = 2_000;

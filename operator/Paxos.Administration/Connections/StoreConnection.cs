@@ -14,7 +14,7 @@ namespace Paxos.Administration.Connections;
 /// <param name="endpoints">At least one; the last one that responded is tried first.</param>
 /// <param name="timeout">The longest time for one request, over all endpoints.</param>
 /// <param name="advice">The message when no endpoint can be reached; null: the error of each endpoint.</param>
-internal sealed class StoreConnection(IReadOnlyList<Endpoint> endpoints, TimeSpan timeout, string? advice = null) : IDisposable
+public sealed class StoreConnection(IReadOnlyList<Endpoint> endpoints, TimeSpan timeout, string? advice = null) : IDisposable
 {
     // How long to wait before also sending a read to the next endpoint. Longer than a read takes in a cluster that has a leader.
     private static readonly TimeSpan HedgingDelay = TimeSpan.FromSeconds(1.5);
@@ -257,7 +257,7 @@ internal sealed class StoreConnection(IReadOnlyList<Endpoint> endpoints, TimeSpa
 }
 
 /// <summary>Whether a request may be sent again when its response was lost.</summary>
-internal enum Effect
+public enum Effect
 {
     /// <summary>The request is read-only or idempotent, so it may be retried at any endpoint.</summary>
     None,

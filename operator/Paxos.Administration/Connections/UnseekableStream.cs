@@ -1,7 +1,7 @@
 namespace Paxos.Administration.Connections;
 
 /// <summary>A stream without a position. Derived streams implement the direction that they support.</summary>
-internal abstract class UnseekableStream : Stream
+public abstract class UnseekableStream : Stream
 {
     public override bool CanRead => false;
 

@@ -3,7 +3,7 @@ namespace Paxos.Administration.Failures;
 /// <summary>Ends a command with a message on standard error and an exit code.</summary>
 /// <param name="exitCode">One of <see cref="PaxosctlExitCode"/>.</param>
 /// <param name="message">One line with the value and the rule. Further lines only quote a log.</param>
-internal class CommandFailure(int exitCode, string message) : Exception(message)
+public class CommandFailure(int exitCode, string message) : Exception(message)
 {
     public int ExitCode { get; } = exitCode;
 
@@ -21,7 +21,7 @@ internal class CommandFailure(int exitCode, string message) : Exception(message)
 }
 
 /// <summary>The exit codes that <c>paxosctl --help</c> documents.</summary>
-internal static class PaxosctlExitCode
+public static class PaxosctlExitCode
 {
     public const int Done = 0;
     public const int Rejected = 1;

@@ -3,7 +3,7 @@ using System.Text.RegularExpressions;
 namespace Paxos.Administration.Failures;
 
 /// <summary>Turns file system exceptions, such as for a read-only folder or a full disk, into error messages.</summary>
-internal static partial class FileErrorText
+public static partial class FileErrorText
 {
     public static string FromException(Exception exception)
     {

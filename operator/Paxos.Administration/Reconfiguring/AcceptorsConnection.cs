@@ -17,7 +17,7 @@ namespace Paxos.Administration.Reconfiguring;
 /// (committed), switched (its acceptors vote), started (they elect a leader without the former ones) and complete (no former acceptor's
 /// data is needed). Recovering means that a new leader does not know the phase yet.
 /// </remarks>
-internal sealed class AcceptorsConnection(StoreConnection connection, IReporter reporter)
+public sealed class AcceptorsConnection(StoreConnection connection, IReporter reporter)
 {
     private const string RuleTrailer = "paxos-rule";
     private const string UncertainText = "The membership change may or may not be committed; 'paxosctl acceptors' shows the current state.";

@@ -10,7 +10,7 @@ namespace Paxos.Administration.Reconfiguring;
 /// A disk is an acceptor's data folder, which has an ID of its own: during a replacement, one name has two. A disk's standing is its
 /// membership status, such as member or joining.
 /// </remarks>
-internal static class AcceptorsStates
+public static class AcceptorsStates
 {
     /// <summary>The named acceptor's disk in the newest epoch. While a replacement is only proposed, this is still the old disk.</summary>
     public static AcceptorDiskState? DiskOf(this AcceptorsState state, string name) => state.Names.Contains(name)

@@ -7,7 +7,7 @@ namespace Paxos.Administration.Reconfiguring;
 /// Builds the membership change requests of <c>paxosctl acceptors</c>. Each request carries the current epoch (configuration number), so it
 /// applies only to the membership that it was built from.
 /// </summary>
-internal static class ChangeRequests
+public static class ChangeRequests
 {
     /// <summary>Names are separated by commas or spaces.</summary>
     /// <exception cref="CommandFailure">Usage: there is no name, or one is empty, repeated or has an address.</exception>

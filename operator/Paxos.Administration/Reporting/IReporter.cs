@@ -1,7 +1,7 @@
 namespace Paxos.Administration.Reporting;
 
 /// <summary>Where a long task tells of what it does. Its result and its failure are not reported here, but returned and thrown.</summary>
-internal interface IReporter
+public interface IReporter
 {
     /// <summary>Something that the user should know of, which does not end the task.</summary>
     public void Warn(string text);
@@ -14,7 +14,7 @@ internal interface IReporter
 }
 
 /// <summary>The current state of a step. Each text replaces the one before.</summary>
-internal interface IProgressLine
+public interface IProgressLine
 {
     /// <summary>How often a text that changes all the time is worth showing.</summary>
     public TimeSpan Interval { get; }

@@ -9,7 +9,7 @@ namespace Paxos.Administration.Reporting;
 /// Puts any bytes on one line that cannot control a terminal. Printable UTF-8 stays as it is. Anything else is quoted as bash's
 /// <c>$'…'</c>, which can be pasted back; printable text that begins with <c>$'</c> is quoted too, so that the two cannot be confused.
 /// </summary>
-internal static class PrintableText
+public static class PrintableText
 {
     /// <summary>The bytes as text; null if they are not UTF-8.</summary>
     public static string? DecodeUtf8(ReadOnlySpan<byte> bytes) => Utf8.IsValid(bytes) ? Encoding.UTF8.GetString(bytes) : null;

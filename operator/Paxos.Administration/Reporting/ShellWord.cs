@@ -1,7 +1,7 @@
 namespace Paxos.Administration.Reporting;
 
 /// <summary>Quotes arguments for the shell commands that messages suggest.</summary>
-internal static class ShellWord
+public static class ShellWord
 {
     /// <summary>Returns a text as one word of a command that can be pasted into a shell.</summary>
     public static string Quote(string text) =>

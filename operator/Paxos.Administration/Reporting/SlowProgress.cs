@@ -3,7 +3,7 @@ using System.Diagnostics;
 namespace Paxos.Administration.Reporting;
 
 /// <summary>Shows the progress of a step once it takes long.</summary>
-internal sealed class SlowProgress(IReporter reporter, Func<string> describe) : IDisposable
+public sealed class SlowProgress(IReporter reporter, Func<string> describe) : IDisposable
 {
     private readonly IProgressLine line = reporter.StartProgress();
     private readonly Stopwatch clock = Stopwatch.StartNew();

@@ -1,7 +1,7 @@
 namespace Paxos.Administration.Security;
 
 /// <summary>How to connect to an endpoint, and as whom. Null means the default.</summary>
-internal sealed record ClientSettings(ClientTls? Tls = null, Credentials? Credentials = null)
+public sealed record ClientSettings(ClientTls? Tls = null, Credentials? Credentials = null)
 {
     public static ClientSettings None { get; } = new();
 
@@ -29,7 +29,7 @@ internal sealed record ClientSettings(ClientTls? Tls = null, Credentials? Creden
 }
 
 /// <summary>A user's name and password, and the token that all connections to one cluster share.</summary>
-internal sealed class Credentials(string user, string password)
+public sealed class Credentials(string user, string password)
 {
     private volatile string? token;
 

@@ -3,13 +3,13 @@ using System.Security.Authentication;
 using System.Security.Cryptography.X509Certificates;
 using Paxos.Administration.Reporting;
 using Paxos.Api.Certificates;
-using Paxos.Operator.Api.Certificates;
+using Paxos.Deployment.Certificates;
 
 namespace Paxos.Administration.Security;
 
 /// <summary>The client's side of TLS. Files are read again for each connection, so a long command outlives a renewal.</summary>
 /// <param name="authorities">The CAs that sign servers' certificates; null: the system's.</param>
-internal sealed class ClientTls(SecretFile? authorities = null, SecretFile? certificate = null, SecretFile? key = null)
+public sealed class ClientTls(SecretFile? authorities = null, SecretFile? certificate = null, SecretFile? key = null)
 {
     private const string NotGrpc = "it speaks TLS but not gRPC; is it a client port (6001, 6002)";
 

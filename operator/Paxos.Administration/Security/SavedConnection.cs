@@ -1,10 +1,10 @@
 using Paxos.Administration.Reporting;
-using Paxos.Operator.Api;
+using Paxos.Deployment;
 
 namespace Paxos.Administration.Security;
 
 /// <summary>The default CA, certificate and key files and the default user, for options that the command line omits.</summary>
-internal sealed record ConnectionFiles(string? Authority = null, string? Certificate = null, string? Key = null)
+public sealed record ConnectionFiles(string? Authority = null, string? Certificate = null, string? Key = null)
 {
     public string? User { get; init; }
 
@@ -19,7 +19,7 @@ internal sealed record ConnectionFiles(string? Authority = null, string? Certifi
 
 /// <summary>A connection saved by <c>kubectl paxos connect</c>: a folder with a file for each value, named as in the Secrets.</summary>
 /// <param name="root">The folder of all saved connections.</param>
-internal sealed class SavedConnection(string root, string name)
+public sealed class SavedConnection(string root, string name)
 {
     public const string EndpointsKey = "endpoints";
 

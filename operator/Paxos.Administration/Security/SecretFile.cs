@@ -7,7 +7,7 @@ namespace Paxos.Administration.Security;
 
 /// <summary>The text of a certificate, key or password, and where it came from.</summary>
 /// <param name="source">What messages call it, such as <c>--cert 'alice.crt'</c>.</param>
-internal sealed class SecretFile(string source, string text)
+public sealed class SecretFile(string source, string text)
 {
     // About four times the size of a system's CA bundle.
     private const int BytesMax = 1 << 20;

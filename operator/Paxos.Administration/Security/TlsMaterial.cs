@@ -3,12 +3,12 @@ using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
 using Paxos.Administration.Failures;
 using Paxos.Api;
-using Paxos.Operator.Api.Certificates;
+using Paxos.Deployment.Certificates;
 
 namespace Paxos.Administration.Security;
 
 /// <summary>A client's trusted CAs, certificate and key, parsed and checked.</summary>
-internal sealed class TlsMaterial
+public sealed class TlsMaterial
 {
     private readonly SecretFile? key;
 

@@ -2,12 +2,12 @@ using System.Security.Cryptography;
 using Paxos.Administration.Failures;
 using Paxos.Administration.Reporting;
 using Paxos.Administration.Security;
-using Paxos.Operator.Api.Certificates;
+using Paxos.Deployment.Certificates;
 
 namespace Paxos.Administration.Tls;
 
 /// <summary>The steps of a CA rotation. All nodes and clients must have the files of one step before the next is taken.</summary>
-internal enum ReplacementStep
+public enum ReplacementStep
 {
     /// <summary>Creates the new CA, and trusts it beside the old one.</summary>
     Trust,
@@ -21,7 +21,7 @@ internal enum ReplacementStep
 
 /// <summary>The files of one of a cluster's two CAs. The progress of a CA rotation is derived from which of them exist.</summary>
 /// <param name="name"><c>nodes</c> or <c>clients</c>.</param>
-internal sealed class AuthorityFiles(string folder, string name)
+public sealed class AuthorityFiles(string folder, string name)
 {
     public string Name => name;
 

@@ -1,13 +1,13 @@
 using System.Security.Cryptography;
 using Paxos.Administration.Failures;
 using Paxos.Administration.Security;
-using Paxos.Operator.Api.Certificates;
+using Paxos.Deployment.Certificates;
 
 namespace Paxos.Administration.Tls;
 
 /// <summary>The files of one certificate and its private key, in the folder that <c>paxosctl tls</c> maintains.</summary>
 /// <param name="Stem">Their path without the extension.</param>
-internal sealed record PairFiles(string Stem, AuthorityFiles Authority)
+public sealed record PairFiles(string Stem, AuthorityFiles Authority)
 {
     public string CertificateFile => $"{Stem}.crt";
 

@@ -1,14 +1,14 @@
 using System.Security.Cryptography;
 using Paxos.Administration.Failures;
 using Paxos.Administration.Security;
-using Paxos.Operator.Api.Certificates;
+using Paxos.Deployment.Certificates;
 
 namespace Paxos.Administration.Tls;
 
 /// <summary>The nodes, hosts and users to issue certificates for.</summary>
 /// <param name="Hosts">The names and addresses by which applications and browsers reach the nodes.</param>
 /// <param name="Users">Users beside root.</param>
-internal sealed record TlsRequest(
+public sealed record TlsRequest(
     string Cluster, IReadOnlyList<(string Name, string[] Roles)> Nodes, IReadOnlyList<string> Hosts, IReadOnlyList<string> Users)
 {
     public TimeSpan Lifetime { get; init; } = TlsFolder.DefaultLifetime;
@@ -20,7 +20,7 @@ internal sealed record TlsRequest(
 /// node, and the operator certificate for administrative calls. The clients' CA signs those of users, and the one that client and web ports
 /// present. Every change can be repeated after an interruption.
 /// </remarks>
-internal sealed class TlsFolder
+public sealed class TlsFolder
 {
     public const string RootUser = "root";
 

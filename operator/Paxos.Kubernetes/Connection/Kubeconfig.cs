@@ -6,7 +6,7 @@ namespace Paxos.Kubernetes.Connection;
 /// <summary>
 /// Finds and merges kubeconfigs as kubectl does. The KubernetesClient package merges only those that the process's own environment names.
 /// </summary>
-internal static class Kubeconfig
+public static class Kubeconfig
 {
     /// <summary>The environment variable with a list of files, separated like those of PATH.</summary>
     public const string Variable = "KUBECONFIG";

@@ -14,7 +14,7 @@ namespace Paxos.Kubernetes.Connection;
 /// Creates the connection of a context by kubectl's rules. Those of the KubernetesClient package differ: it supports neither token files
 /// nor proxies, accepts a certificate for any name, sends credentials over http, and prefers files to data in the kubeconfig itself.
 /// </summary>
-internal static class KubeconfigConnection
+public static class KubeconfigConnection
 {
     /// <summary>Creates the connection. If the user has a credential program, it is run.</summary>
     /// <param name="kubeconfig">The merged files.</param>

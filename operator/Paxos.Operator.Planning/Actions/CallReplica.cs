@@ -1,6 +1,6 @@
 namespace Paxos.Operator.Planning.Actions;
 
-internal enum SwitchoverCall
+public enum SwitchoverCall
 {
     Start,
 
@@ -10,4 +10,4 @@ internal enum SwitchoverCall
 }
 
 /// <summary>A call to the replica. The next pass sees whether it has taken effect.</summary>
-internal sealed record CallReplica(string Pod, SwitchoverCall Call) : PlannedAction(Reasons.SwitchoverRequested, $"Pod/{Pod}");
+public sealed record CallReplica(string Pod, SwitchoverCall Call) : PlannedAction(Reasons.SwitchoverRequested, $"Pod/{Pod}");

@@ -1,4 +1,4 @@
-using Paxos.Operator.Api.Resource;
+using Paxos.Deployment.Resource;
 using Paxos.Operator.Planning.Observing;
 
 namespace Paxos.Operator.Planning.Actions;
@@ -18,7 +18,7 @@ public sealed record Plan(IReadOnlyList<PlannedAction> Actions, IReadOnlyList<Pl
     public CertificateState? Certificates { get; init; }
 
     /// <summary>The state of <c>spec.replicaOf.promote</c>; null while no switchover is asked for.</summary>
-    internal StatusCondition? Promoted { get; init; }
+    public StatusCondition? Promoted { get; init; }
 
     /// <summary>Whether to reconcile again soon, because the plan may change without any Kubernetes event.</summary>
     public bool IsChanging => !IsSettled || Actions.Any(action => action is WriteSecret) || Certificates?.WaitsForNodes == true;

@@ -1,7 +1,7 @@
 using k8s;
 using k8s.Models;
-using Paxos.Operator.Api.Access;
-using Paxos.Operator.Api.Quotas;
+using Paxos.Deployment.Access;
+using Paxos.Deployment.Quotas;
 using Paxos.Operator.Planning.Observing;
 
 namespace Paxos.Operator.Planning.Actions;

@@ -86,7 +86,7 @@ public static class Reasons
     internal const string ResizeFailed = "ResizeFailed";
 
     /// <summary>A claim's request is lowered, because the spec has taken back a size that was never granted.</summary>
-    internal const string StorageReverted = "StorageReverted";
+    public const string StorageReverted = "StorageReverted";
 
     /// <summary>Nodes move to volumes of another storage class.</summary>
     internal const string StorageMoving = "StorageMoving";

@@ -1,5 +1,5 @@
 using k8s.Models;
-using Paxos.Operator.Api.Certificates;
+using Paxos.Deployment.Certificates;
 using Paxos.Operator.Planning.Observing;
 
 namespace Paxos.Operator.Planning.Actions;
@@ -11,7 +11,7 @@ public sealed record WriteSecret(V1ObjectMeta Metadata, IReadOnlyList<SecretPart
     : PlannedAction(Reason, $"Secret/{Metadata.Name}")
 {
     /// <summary>The resource's uid, if the generated value is to be marked as fresh for it.</summary>
-    internal string? FreshFor { get; init; }
+    public string? FreshFor { get; init; }
 }
 
 /// <summary>

@@ -1,14 +1,14 @@
+using Paxos.Deployment;
+using Paxos.Deployment.Nodes;
+using Paxos.Deployment.Resource;
 using Paxos.Node.Protos;
-using Paxos.Operator.Api;
-using Paxos.Operator.Api.Nodes;
-using Paxos.Operator.Api.Resource;
 using Paxos.Operator.Planning.Objects;
 using Paxos.Operator.Planning.Observing;
 
 namespace Paxos.Operator.Planning.Issuing;
 
 /// <summary>Decides what a learner is to keep in the archive, and what a new cluster takes from there.</summary>
-internal static class ArchivedSecrets
+public static class ArchivedSecrets
 {
     /// <summary>The learner that is asked now; null if there is nothing to read or save, or none can be asked.</summary>
     /// <remarks>A pod of an earlier template may lack the restore source or the key, and would find nothing.</remarks>

@@ -1,7 +1,7 @@
 using System.Globalization;
+using Paxos.Deployment;
+using Paxos.Deployment.Certificates;
 using Paxos.Node.Protos;
-using Paxos.Operator.Api;
-using Paxos.Operator.Api.Certificates;
 using Paxos.Operator.Planning.Actions;
 using Paxos.Operator.Planning.Objects;
 using Paxos.Operator.Planning.Observing;

@@ -1,6 +1,6 @@
 using Paxos.Api.Status;
-using Paxos.Operator.Api;
-using Paxos.Operator.Api.Resource;
+using Paxos.Deployment;
+using Paxos.Deployment.Resource;
 using Paxos.Operator.Planning.Actions;
 using Paxos.Operator.Planning.Objects;
 using Paxos.Operator.Planning.Observing;

@@ -1,8 +1,8 @@
 using System.Security.Cryptography;
 using System.Text;
 using k8s.Models;
-using Paxos.Operator.Api;
-using Paxos.Operator.Api.Resource;
+using Paxos.Deployment;
+using Paxos.Deployment.Resource;
 using Paxos.Operator.Planning.Observing;
 
 namespace Paxos.Operator.Planning.Issuing;
@@ -12,7 +12,7 @@ namespace Paxos.Operator.Planning.Issuing;
 /// to start, and only then can they read the archive. So the first ones are provisional, and the archive's take their place.
 /// </summary>
 /// <remarks>Both facts are annotations of the Secrets themselves, and so are written together with what they describe.</remarks>
-internal static class FreshSecrets
+public static class FreshSecrets
 {
     /// <summary>
     /// On a Secret that was generated meanwhile: a hash of its random value and the resource's uid. A saved Secret never matches it,

@@ -1,5 +1,5 @@
-using Paxos.Operator.Api;
-using Paxos.Operator.Api.Resource;
+using Paxos.Deployment;
+using Paxos.Deployment.Resource;
 using Paxos.Operator.Planning.Observing;
 
 namespace Paxos.Operator.Planning.Issuing;

@@ -1,5 +1,5 @@
-using Paxos.Operator.Api;
-using Paxos.Operator.Api.Resource;
+using Paxos.Deployment;
+using Paxos.Deployment.Resource;
 
 namespace Paxos.Operator.Planning.Issuing;
 

@@ -1,5 +1,5 @@
 using k8s.Models;
-using Paxos.Operator.Api;
+using Paxos.Deployment;
 using Paxos.Operator.Planning.Observing;
 
 namespace Paxos.Operator.Planning.Issuing;

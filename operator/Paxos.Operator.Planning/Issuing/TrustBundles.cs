@@ -1,5 +1,5 @@
-using Paxos.Operator.Api;
-using Paxos.Operator.Api.Certificates;
+using Paxos.Deployment;
+using Paxos.Deployment.Certificates;
 using Paxos.Operator.Planning.Actions;
 using Paxos.Operator.Planning.Observing;
 

@@ -1,6 +1,6 @@
 using System.Security.Cryptography;
 using System.Text;
-using Paxos.Operator.Api.Resource;
+using Paxos.Deployment.Resource;
 using Paxos.Operator.Planning.Objects;
 using Paxos.Operator.Planning.Observing;
 

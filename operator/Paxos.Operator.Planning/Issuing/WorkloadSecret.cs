@@ -1,4 +1,4 @@
-using Paxos.Operator.Api;
+using Paxos.Deployment;
 using Paxos.Operator.Planning.Actions;
 using Paxos.Operator.Planning.Objects;
 using Paxos.Operator.Planning.Observing;

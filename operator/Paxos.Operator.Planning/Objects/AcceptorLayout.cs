@@ -1,7 +1,7 @@
 using System.Globalization;
 using k8s.Models;
-using Paxos.Operator.Api.Nodes;
-using Paxos.Operator.Api.Resource;
+using Paxos.Deployment.Nodes;
+using Paxos.Deployment.Resource;
 
 namespace Paxos.Operator.Planning.Objects;
 
@@ -9,7 +9,7 @@ namespace Paxos.Operator.Planning.Objects;
 /// The acceptors that currently need Kubernetes objects: members, joiners and leavers. Each list has their numbers in ascending order.
 /// </summary>
 /// <remarks>An epoch is the version number of the acceptor membership; each membership change increments it.</remarks>
-public sealed record AcceptorLayout
+internal sealed record AcceptorLayout
 {
     /// <summary>The number of acceptors at bootstrap. It never changes afterwards.</summary>
     public required int Founders { get; init; }

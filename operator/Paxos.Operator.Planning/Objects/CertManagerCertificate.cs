@@ -1,10 +1,10 @@
 using System.Text.Json.Nodes;
 using k8s;
 using k8s.Models;
-using Paxos.Operator.Api;
-using Paxos.Operator.Api.Certificates;
-using Paxos.Operator.Api.Resource;
-using static Paxos.Operator.Api.JsonNodes;
+using Paxos.Deployment;
+using Paxos.Deployment.Certificates;
+using Paxos.Deployment.Resource;
+using static Paxos.Deployment.JsonNodes;
 
 namespace Paxos.Operator.Planning.Objects;
 

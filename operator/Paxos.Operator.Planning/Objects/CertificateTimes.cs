@@ -1,5 +1,5 @@
 using System.Globalization;
-using Paxos.Operator.Api.Resource;
+using Paxos.Deployment.Resource;
 
 namespace Paxos.Operator.Planning.Objects;
 

@@ -1,9 +1,9 @@
 using System.Globalization;
 using k8s.Models;
-using Paxos.Operator.Api;
-using Paxos.Operator.Api.Nodes;
-using Paxos.Operator.Api.Reading;
-using Paxos.Operator.Api.Resource;
+using Paxos.Deployment;
+using Paxos.Deployment.Nodes;
+using Paxos.Deployment.Reading;
+using Paxos.Deployment.Resource;
 
 namespace Paxos.Operator.Planning.Objects;
 

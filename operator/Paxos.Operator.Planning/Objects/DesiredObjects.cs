@@ -1,10 +1,10 @@
 using System.Text.Json.Nodes;
 using k8s;
 using k8s.Models;
-using Paxos.Operator.Api.Nodes;
-using Paxos.Operator.Api.Reading;
-using Paxos.Operator.Api.Resource;
-using Paxos.Operator.Api.Yaml;
+using Paxos.Deployment.Nodes;
+using Paxos.Deployment.Reading;
+using Paxos.Deployment.Resource;
+using Paxos.Deployment.Yaml;
 
 namespace Paxos.Operator.Planning.Objects;
 

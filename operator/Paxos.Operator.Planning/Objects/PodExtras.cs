@@ -1,9 +1,9 @@
 using System.Text.Json.Nodes;
 using k8s;
 using k8s.Models;
-using Paxos.Operator.Api;
-using Paxos.Operator.Api.Resource;
-using Paxos.Operator.Api.Schema;
+using Paxos.Deployment;
+using Paxos.Deployment.Resource;
+using Paxos.Deployment.Schema;
 
 namespace Paxos.Operator.Planning.Objects;
 

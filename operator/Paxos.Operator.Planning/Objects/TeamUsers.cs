@@ -1,10 +1,10 @@
-using Paxos.Operator.Api;
-using Paxos.Operator.Api.Resource;
+using Paxos.Deployment;
+using Paxos.Deployment.Resource;
 
 namespace Paxos.Operator.Planning.Objects;
 
 /// <summary>The names and marks of users who name a namespace. Such a namespace is a team.</summary>
-internal static class TeamUsers
+public static class TeamUsers
 {
     /// <summary>In a user's Secret: the team that has been given these credentials.</summary>
     public const string NamespaceKey = "namespace";

@@ -1,8 +1,8 @@
 using k8s;
 using k8s.Models;
-using Paxos.Operator.Api;
-using Paxos.Operator.Api.Nodes;
-using Paxos.Operator.Api.Resource;
+using Paxos.Deployment;
+using Paxos.Deployment.Nodes;
+using Paxos.Deployment.Resource;
 using Paxos.Operator.Planning.Objects;
 
 namespace Paxos.Operator.Planning.Observing;
@@ -74,7 +74,7 @@ public sealed class ClusterView
     internal RestoreStatus? Restore { get; }
 
     /// <summary>Whether an archive's CA and passwords may still replace those of the Secrets.</summary>
-    internal bool HasProvisionalCredentials { get; }
+    public bool HasProvisionalCredentials { get; }
 
     /// <summary>The newest recovery from a lost majority that has begun; null if none has.</summary>
     internal RecoveryRecord? Recovery { get; }

@@ -1,10 +1,10 @@
-using Paxos.Operator.Api.Nodes;
-using Paxos.Operator.Api.Resource;
+using Paxos.Deployment.Nodes;
+using Paxos.Deployment.Resource;
 
 namespace Paxos.Operator.Planning.Observing;
 
 /// <summary>Another cluster that may be the primary at one of this cluster's addresses, as its status shows it.</summary>
-internal sealed record LinkedCluster(PaxosCluster Resource)
+public sealed record LinkedCluster(PaxosCluster Resource)
 {
     public string Name => Resource.Metadata.Name;
 

@@ -1,6 +1,6 @@
 using k8s.Models;
 using Paxos.Api.Status;
-using Paxos.Operator.Api.Nodes;
+using Paxos.Deployment.Nodes;
 using Paxos.Operator.Planning.Objects;
 
 namespace Paxos.Operator.Planning.Observing;

@@ -1,9 +1,9 @@
 using k8s.Models;
+using Paxos.Deployment;
+using Paxos.Deployment.Access;
+using Paxos.Deployment.Certificates;
+using Paxos.Deployment.Resource;
 using Paxos.Node.Protos;
-using Paxos.Operator.Api;
-using Paxos.Operator.Api.Access;
-using Paxos.Operator.Api.Certificates;
-using Paxos.Operator.Api.Resource;
 
 namespace Paxos.Operator.Planning.Observing;
 
@@ -30,7 +30,7 @@ public sealed record ObservedSecrets(ClusterSecrets Names, IReadOnlyDictionary<s
     public IReadOnlyList<CertificateFacts> Trusted(string key) => Own(Names.Trust)?.Bundle(key) ?? [];
 
     /// <summary>Whether the cluster is new, and an archive may have the credentials of its applications.</summary>
-    internal bool AreProvisional(PaxosCluster cluster) => Own(Names.NodesAuthority) is { } first
+    public bool AreProvisional(PaxosCluster cluster) => Own(Names.NodesAuthority) is { } first
         ? first.Secret.GetAnnotation(ProvisionalAnnotation) == cluster.Metadata.Uid
         : cluster.Spec is { Tls.IsEnabled: true } and ({ Backup: not null } or { Bootstrap: not null }) && !cluster.Status.HasServed();
 }
@@ -38,7 +38,7 @@ public sealed record ObservedSecrets(ClusterSecrets Names, IReadOnlyDictionary<s
 /// <summary>What a learner has said of the CA and the passwords in the archive.</summary>
 /// <param name="Found">What it has read; null if there are none, or it was asked to save them.</param>
 /// <param name="Failure">Why the call failed, as a sentence. Nothing is known then.</param>
-internal sealed record CredentialsReport(ClusterCredentials? Found = null, string? Failure = null)
+public sealed record CredentialsReport(ClusterCredentials? Found = null, string? Failure = null)
 {
     /// <summary>Keeps keys and passwords out of logs.</summary>
     public override string ToString() => Failure ?? nameof(CredentialsReport);

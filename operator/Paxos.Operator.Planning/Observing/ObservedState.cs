@@ -1,9 +1,9 @@
 using k8s;
 using k8s.Models;
 using Paxos.Api.Status;
-using Paxos.Operator.Api;
-using Paxos.Operator.Api.Nodes;
-using Paxos.Operator.Api.Resource;
+using Paxos.Deployment;
+using Paxos.Deployment.Nodes;
+using Paxos.Deployment.Resource;
 
 namespace Paxos.Operator.Planning.Observing;
 
@@ -43,19 +43,19 @@ public sealed record ObservedState
     public IReadOnlyList<Repair> Repairs { get; init; } = [];
 
     /// <summary>The outcome of reading the archive's CA and passwords, or of saving them; null if no learner was asked.</summary>
-    internal CredentialsReport? Credentials { get; init; }
+    public CredentialsReport? Credentials { get; init; }
 
     /// <summary>Where the operator's pods are; null for the cluster's own namespace.</summary>
-    internal string? OperatorNamespace { get; init; }
+    public string? OperatorNamespace { get; init; }
 
     /// <summary>The Services of the clusters in <c>spec.inheritFrom</c>.</summary>
-    internal IReadOnlyList<V1Service> PredecessorServices { get; init; } = [];
+    public IReadOnlyList<V1Service> PredecessorServices { get; init; } = [];
 
     /// <summary>The other clusters with which this one shares an address by <c>spec.inheritFrom</c>, in either direction.</summary>
-    internal IReadOnlyList<LinkedCluster> Linked { get; init; } = [];
+    public IReadOnlyList<LinkedCluster> Linked { get; init; } = [];
 
     /// <summary>Read only while a switchover is asked for and has not ended.</summary>
-    internal SwitchoverEvidence Switchover { get; init; } = new(Replica: null);
+    public SwitchoverEvidence Switchover { get; init; } = new(Replica: null);
 
     /// <summary>Whether the cluster waits for its data, restores it or copies it. No node with a disk is removed meanwhile.</summary>
     internal bool AwaitsData => Reports.Any(report => report.Mode is "Waiting" or "Restoring" or "Copying");

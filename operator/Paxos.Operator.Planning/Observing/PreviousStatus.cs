@@ -1,9 +1,9 @@
-using Paxos.Operator.Api.Resource;
+using Paxos.Deployment.Resource;
 
 namespace Paxos.Operator.Planning.Observing;
 
 /// <summary>Reads facts from the status that the previous reconciliation wrote.</summary>
-internal static class PreviousStatus
+public static class PreviousStatus
 {
     public static StatusCondition? Find(this ClusterStatus status, string type) =>
         status.Conditions.FirstOrDefault(condition => condition.Type == type);

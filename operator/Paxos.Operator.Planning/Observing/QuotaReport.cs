@@ -1,4 +1,4 @@
-using Paxos.Operator.Api.Quotas;
+using Paxos.Deployment.Quotas;
 
 namespace Paxos.Operator.Planning.Observing;
 

@@ -1,8 +1,8 @@
 using k8s.Models;
-using Paxos.Operator.Api;
-using Paxos.Operator.Api.Nodes;
-using Paxos.Operator.Api.Reading;
-using Paxos.Operator.Api.Resource;
+using Paxos.Deployment;
+using Paxos.Deployment.Nodes;
+using Paxos.Deployment.Reading;
+using Paxos.Deployment.Resource;
 using Paxos.Operator.Planning.Objects;
 
 namespace Paxos.Operator.Planning.Observing;
@@ -11,7 +11,7 @@ namespace Paxos.Operator.Planning.Observing;
 /// Finds the defaults that a cluster was founded with, and the TLS and the users that it has. Its claims record them, because they outlive
 /// the resource.
 /// </summary>
-internal static class RecordedDefaults
+public static class RecordedDefaults
 {
     public static PaxosCluster Apply(PaxosCluster cluster, ObservedState observed)
     {

@@ -1,5 +1,5 @@
-using Paxos.Operator.Api;
-using Paxos.Operator.Api.Resource;
+using Paxos.Deployment;
+using Paxos.Deployment.Resource;
 
 namespace Paxos.Operator.Planning.Observing;
 
@@ -8,7 +8,7 @@ namespace Paxos.Operator.Planning.Observing;
 /// left behind, or copied into Git, never starts another.
 /// </summary>
 /// <param name="Attempt">Any text. Another one repeats a request that has failed.</param>
-internal sealed record RecoveryRequest(string Outage, string Source, string Attempt)
+public sealed record RecoveryRequest(string Outage, string Source, string Attempt)
 {
     public const string Annotation = $"{ClusterLabels.Prefix}recover";
 

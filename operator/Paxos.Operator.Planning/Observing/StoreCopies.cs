@@ -1,5 +1,5 @@
 using k8s.Models;
-using Paxos.Operator.Api.Nodes;
+using Paxos.Deployment.Nodes;
 using Paxos.Operator.Planning.Objects;
 
 namespace Paxos.Operator.Planning.Observing;

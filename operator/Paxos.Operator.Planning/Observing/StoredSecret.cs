@@ -1,8 +1,8 @@
 using System.Collections.Concurrent;
 using System.Security.Cryptography;
 using k8s.Models;
-using Paxos.Operator.Api;
-using Paxos.Operator.Api.Certificates;
+using Paxos.Deployment;
+using Paxos.Deployment.Certificates;
 
 namespace Paxos.Operator.Planning.Observing;
 

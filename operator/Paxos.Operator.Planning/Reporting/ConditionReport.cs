@@ -1,6 +1,6 @@
-using Paxos.Operator.Api.Nodes;
-using Paxos.Operator.Api.Resource;
-using Paxos.Operator.Api.Validation;
+using Paxos.Deployment.Nodes;
+using Paxos.Deployment.Resource;
+using Paxos.Deployment.Validation;
 using Paxos.Operator.Planning.Actions;
 using Paxos.Operator.Planning.Objects;
 using Paxos.Operator.Planning.Observing;

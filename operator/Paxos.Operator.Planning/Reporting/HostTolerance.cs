@@ -1,4 +1,4 @@
-using Paxos.Operator.Api.Nodes;
+using Paxos.Deployment.Nodes;
 using Paxos.Operator.Planning.Observing;
 
 namespace Paxos.Operator.Planning.Reporting;

@@ -1,7 +1,7 @@
 using System.Collections.Frozen;
 using System.Text.RegularExpressions;
-using Paxos.Operator.Api.Nodes;
-using Paxos.Operator.Api.Resource;
+using Paxos.Deployment.Nodes;
+using Paxos.Deployment.Resource;
 using Paxos.Operator.Planning.Actions;
 
 namespace Paxos.Operator.Planning.Reporting;

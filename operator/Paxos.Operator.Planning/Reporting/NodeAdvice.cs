@@ -1,6 +1,6 @@
 using System.Text.RegularExpressions;
-using Paxos.Operator.Api.Nodes;
-using Paxos.Operator.Api.Resource;
+using Paxos.Deployment.Nodes;
+using Paxos.Deployment.Resource;
 using Paxos.Operator.Planning.Observing;
 
 namespace Paxos.Operator.Planning.Reporting;

@@ -1,6 +1,6 @@
-using Paxos.Operator.Api.Access;
-using Paxos.Operator.Api.Nodes;
-using Paxos.Operator.Api.Resource;
+using Paxos.Deployment.Access;
+using Paxos.Deployment.Nodes;
+using Paxos.Deployment.Resource;
 using Paxos.Operator.Planning.Actions;
 using Paxos.Operator.Planning.Issuing;
 using Paxos.Operator.Planning.Objects;

@@ -1,4 +1,4 @@
-using Paxos.Operator.Api.Quotas;
+using Paxos.Deployment.Quotas;
 using Paxos.Operator.Planning.Actions;
 using Paxos.Operator.Planning.Observing;
 

@@ -1,7 +1,7 @@
 using k8s.Models;
-using Paxos.Operator.Api;
-using Paxos.Operator.Api.Nodes;
-using Paxos.Operator.Api.Resource;
+using Paxos.Deployment;
+using Paxos.Deployment.Nodes;
+using Paxos.Deployment.Resource;
 using Paxos.Operator.Planning.Actions;
 using Paxos.Operator.Planning.Objects;
 using Paxos.Operator.Planning.Observing;
@@ -143,4 +143,4 @@ internal static class RecoveryRule
 }
 
 /// <summary>Asks a learner to save the survivors' state on its own volume.</summary>
-internal sealed record SaveRescue(string Pod, string ClusterId, string Request) : PlannedAction(Reasons.Recovering, $"Pod/{Pod}");
+public sealed record SaveRescue(string Pod, string ClusterId, string Request) : PlannedAction(Reasons.Recovering, $"Pod/{Pod}");

@@ -1,8 +1,8 @@
 using k8s;
 using k8s.Models;
-using Paxos.Operator.Api;
-using Paxos.Operator.Api.Nodes;
-using Paxos.Operator.Api.Resource;
+using Paxos.Deployment;
+using Paxos.Deployment.Nodes;
+using Paxos.Deployment.Resource;
 using Paxos.Operator.Planning.Actions;
 using Paxos.Operator.Planning.Objects;
 using Paxos.Operator.Planning.Observing;
@@ -10,7 +10,7 @@ using Paxos.Operator.Planning.Observing;
 namespace Paxos.Operator.Planning.Switching;
 
 /// <summary>Points a client Service to this cluster.</summary>
-internal sealed record PointService(V1Service Target, V1Service Patch) : PlannedAction(Reasons.ServiceMoved, Repair.SubjectOf(Target));
+public sealed record PointService(V1Service Target, V1Service Patch) : PlannedAction(Reasons.ServiceMoved, Repair.SubjectOf(Target));
 
 /// <summary>
 /// Keeps the client Services of linked clusters at the one that is the primary. Only a primary moves a Service, and only to itself, so with

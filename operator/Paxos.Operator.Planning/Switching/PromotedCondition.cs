@@ -1,4 +1,4 @@
-using Paxos.Operator.Api.Resource;
+using Paxos.Deployment.Resource;
 using Paxos.Operator.Planning.Observing;
 
 namespace Paxos.Operator.Planning.Switching;
@@ -7,7 +7,7 @@ namespace Paxos.Operator.Planning.Switching;
 /// The outcome of <c>spec.replicaOf.promote</c>. It is also the operator's only record of an attempt: while it exists, the field has not
 /// changed, and while it is Unknown, an attempt runs.
 /// </summary>
-internal static class PromotedCondition
+public static class PromotedCondition
 {
     public const string Type = "Promoted";
 

@@ -1,7 +1,7 @@
 using k8s.Models;
+using Paxos.Deployment.Nodes;
+using Paxos.Deployment.Resource;
 using Paxos.Node.Protos;
-using Paxos.Operator.Api.Nodes;
-using Paxos.Operator.Api.Resource;
 using Paxos.Operator.Planning.Actions;
 using Paxos.Operator.Planning.Observing;
 using static Paxos.Operator.Planning.Switching.PromotedCondition;
@@ -13,7 +13,7 @@ namespace Paxos.Operator.Planning.Switching;
 internal sealed record SwitchoverStep(StatusCondition? Condition, params IReadOnlyList<PlannedAction> Actions);
 
 /// <summary>Plans the next step of <c>spec.replicaOf.promote</c>. The replica itself fences, promotes and undoes.</summary>
-internal sealed class SwitchoverRule(ClusterView view, SwitchoverEvidence evidence)
+public sealed class SwitchoverRule(ClusterView view, SwitchoverEvidence evidence)
 {
     private const string Field = "spec.replicaOf.promote";
     private const string Again = $"To switch, set {Field} to false, and then to true.";

@@ -1,6 +1,6 @@
 using k8s.Models;
-using Paxos.Operator.Api;
-using Paxos.Operator.Api.Resource;
+using Paxos.Deployment;
+using Paxos.Deployment.Resource;
 using Paxos.Operator.Planning.Objects;
 
 namespace Paxos.Operator.Planning.Teams;
@@ -13,7 +13,7 @@ namespace Paxos.Operator.Planning.Teams;
 /// The list is an annotation of a ServiceAccount without rights, because the operator watches that kind anyway. It has no owner, so even
 /// an operator that was away when the cluster was deleted finds it. A finalizer would block the deletion meanwhile.
 /// </remarks>
-internal static class SecretIndex
+public static class SecretIndex
 {
     private const string Annotation = $"{ClusterLabels.Prefix}secrets";
 
@@ -35,7 +35,7 @@ internal static class SecretIndex
 }
 
 /// <summary>A Secret that the operator keeps for a user.</summary>
-internal sealed record KeptSecret(string Namespace, string Name, string User)
+public sealed record KeptSecret(string Namespace, string Name, string User)
 {
     public override string ToString() => $"Secret/{Name} in {Namespace}";
 }

@@ -1,6 +1,6 @@
 using k8s.Models;
-using Paxos.Operator.Api;
-using Paxos.Operator.Api.Resource;
+using Paxos.Deployment;
+using Paxos.Deployment.Resource;
 using Paxos.Operator.Planning.Actions;
 using Paxos.Operator.Planning.Objects;
 using Paxos.Operator.Planning.Observing;
@@ -13,7 +13,7 @@ namespace Paxos.Operator.Planning.Teams;
 /// cluster's namespace, so nothing that a team writes reaches the store.
 /// </summary>
 /// <remarks>What a team does or leaves undone is only advice: it must not make the cluster unready, or delay its repairs.</remarks>
-internal sealed class TeamSecrets
+public sealed class TeamSecrets
 {
     /// <summary>On a copy: <see cref="TeamUsers.OwnerOf"/>. The cluster's label would give it to a team's cluster of that name.</summary>
     private const string CopyAnnotation = $"{ClusterLabels.Prefix}copy-of";
@@ -147,7 +147,7 @@ internal sealed class TeamSecrets
 
 /// <summary>What the API server says of a <see cref="KeptSecret"/> and its namespace. Each is null if it does not exist.</summary>
 /// <param name="Failure">Why they could not be read. Nothing is known then.</param>
-internal sealed record SecretReading(V1Secret? Secret, V1Namespace? Namespace, string? Failure = null, bool IsForbidden = false);
+public sealed record SecretReading(V1Secret? Secret, V1Namespace? Namespace, string? Failure = null, bool IsForbidden = false);
 
 /// <param name="Index">What the <see cref="SecretIndex"/> must list before the actions are done.</param>
-internal sealed record TeamPlan(IReadOnlyList<KeptSecret> Index, IReadOnlyList<PlannedAction> Actions, IReadOnlyList<PlannedAdvice> Advice);
+public sealed record TeamPlan(IReadOnlyList<KeptSecret> Index, IReadOnlyList<PlannedAction> Actions, IReadOnlyList<PlannedAdvice> Advice);

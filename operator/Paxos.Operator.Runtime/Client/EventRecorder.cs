@@ -11,7 +11,7 @@ namespace Paxos.Operator.Runtime.Client;
 /// Writes events. All events with the same uid, reason and type are one object with a count, whatever their messages say, so their number
 /// is bounded. An event that repeats within a minute is only counted; the next write includes it.
 /// </summary>
-internal sealed partial class EventRecorder(
+public sealed partial class EventRecorder(
     KubernetesClient client, OperatorSettings settings, TimeProvider time, ILogger<EventRecorder> logger)
 {
     /// <summary>The maximum number of event series kept in memory. An evicted series costs one extra read of its event.</summary>
@@ -135,7 +135,7 @@ internal sealed partial class EventRecorder(
 }
 
 /// <summary>The type of an event, spelled as Kubernetes does.</summary>
-internal enum EventType
+public enum EventType
 {
     Normal,
     Warning,

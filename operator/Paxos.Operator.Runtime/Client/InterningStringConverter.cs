@@ -8,7 +8,7 @@ namespace Paxos.Operator.Runtime.Client;
 /// Interns short strings while deserializing objects. Hundreds of objects have the same labels and variables, and strings are most of what
 /// the caches hold.
 /// </summary>
-internal sealed class InterningStringConverter : JsonConverter<string>
+public sealed class InterningStringConverter : JsonConverter<string>
 {
     /// <summary>Longer strings are messages and certificates, which hardly ever repeat.</summary>
     private const int BytesMax = 128;

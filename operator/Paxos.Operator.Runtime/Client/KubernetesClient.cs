@@ -13,7 +13,7 @@ namespace Paxos.Operator.Runtime.Client;
 /// not respond. Nothing is retried here, because the work queue does that. Writes throw <see cref="LeadershipLostException"/> when this
 /// instance does not lead.
 /// </summary>
-internal sealed class KubernetesClient(KubernetesApi api, OperatorSettings settings, Leadership leadership, TimeProvider time)
+public sealed class KubernetesClient(KubernetesApi api, OperatorSettings settings, Leadership leadership, TimeProvider time)
 {
     /// <summary>Objects in a page. The operator's pod is small, so a list of any length is read in little memory.</summary>
     private const string PageSize = "50";
@@ -62,7 +62,7 @@ internal sealed class KubernetesClient(KubernetesApi api, OperatorSettings setti
     }
 
     /// <summary>Returns the changes after a version, until the watch ends.</summary>
-    public async IAsyncEnumerable<WatchChange<TEntity>> WatchAsync<TEntity>(
+    internal async IAsyncEnumerable<WatchChange<TEntity>> WatchAsync<TEntity>(
         string? @namespace, string? labelSelector, string version, [EnumeratorCancellation] CancellationToken cancellationToken)
         where TEntity : class, IKubernetesObject<V1ObjectMeta>
     {
@@ -161,7 +161,7 @@ internal sealed class KubernetesClient(KubernetesApi api, OperatorSettings setti
     }
 
     /// <summary>Changes only the fields that <paramref name="patch"/> has, by a JSON merge patch.</summary>
-    internal Task MergeAsync(IKubernetesObject<V1ObjectMeta> entity, object patch, CancellationToken cancellationToken)
+    public Task MergeAsync(IKubernetesObject<V1ObjectMeta> entity, object patch, CancellationToken cancellationToken)
     {
         var type = EntityType.Of(entity.GetType());
         var request = new ApiRequest(HttpMethod.Patch, type, type.ObjectPath(entity))
@@ -236,10 +236,10 @@ internal sealed class KubernetesClient(KubernetesApi api, OperatorSettings setti
 }
 
 /// <param name="Version">The resource version of the list. A watch continues from there.</param>
-internal sealed record EntityList<TEntity>(IReadOnlyList<TEntity> Items, string Version);
+public sealed record EntityList<TEntity>(IReadOnlyList<TEntity> Items, string Version);
 
 /// <summary>A page of a list as the server writes it.</summary>
-internal sealed class EntityPage<TEntity>
+public sealed class EntityPage<TEntity>
     where TEntity : IKubernetesObject<V1ObjectMeta>
 {
     public V1ListMeta Metadata { get; set; } = new();

@@ -6,7 +6,7 @@ namespace Paxos.Operator.Runtime.Controllers;
 /// <summary>
 /// Reconciles the resources of one kind. Calls for the same resource never overlap; calls for different resources do.
 /// </summary>
-internal interface IEntityController<TEntity>
+public interface IEntityController<TEntity>
     where TEntity : IKubernetesObject<V1ObjectMeta>
 {
     /// <summary>Compares the desired state with the actual one and takes the next steps. Called after changes and at intervals.</summary>
@@ -32,7 +32,7 @@ internal interface IEntityController<TEntity>
 /// <param name="RequeueAfter">
 /// When to call again at the latest. Null waits for a change or the next resync, and after a failure for the queue's back-off.
 /// </param>
-internal sealed record ReconciliationResult(string? ErrorMessage, Exception? Error, TimeSpan? RequeueAfter)
+public sealed record ReconciliationResult(string? ErrorMessage, Exception? Error, TimeSpan? RequeueAfter)
 {
     public bool IsSuccess => ErrorMessage is null;
 

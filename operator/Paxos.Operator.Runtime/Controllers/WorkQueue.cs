@@ -10,7 +10,7 @@ namespace Paxos.Operator.Runtime.Controllers;
 /// again afterwards, so no change is lost, and no key is processed twice at the same time. The number of resources bounds the queue: each
 /// key is in it at most once as ready, once as delayed and once as failed. Thread-safe.
 /// </summary>
-internal sealed class WorkQueue(Backoff backoff, TimeProvider time) : IDisposable
+public sealed class WorkQueue(Backoff backoff, TimeProvider time) : IDisposable
 {
     private readonly Lock gate = new();
     private readonly Channel<ObjectKey> ready = Channel.CreateUnbounded<ObjectKey>();
@@ -149,7 +149,7 @@ internal sealed class WorkQueue(Backoff backoff, TimeProvider time) : IDisposabl
 /// <summary>
 /// The work queue of one kind. It accepts keys only while this instance leads: a new leader reconciles every resource anyway.
 /// </summary>
-internal sealed class ControllerQueue<TEntity>(OperatorSettings settings, Leadership leadership, TimeProvider time) : IDisposable
+public sealed class ControllerQueue<TEntity>(OperatorSettings settings, Leadership leadership, TimeProvider time) : IDisposable
     where TEntity : IKubernetesObject<V1ObjectMeta>
 {
     public WorkQueue Work { get; } = new(new Backoff(settings.ErrorBackoffBase, settings.ErrorBackoffMax), time);

@@ -98,7 +98,7 @@ internal sealed partial class OperatorHost(
 /// <summary>
 /// The exit code, which the program returns when its host has stopped. The host itself would exit with 0 after a background service failed.
 /// </summary>
-internal sealed class ExitStatus
+public sealed class ExitStatus
 {
     public int ExitCode { get; private set; }
 

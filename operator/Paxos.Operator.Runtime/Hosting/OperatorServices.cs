@@ -13,7 +13,7 @@ using Paxos.Operator.Runtime.Watching;
 namespace Paxos.Operator.Runtime.Hosting;
 
 /// <summary>Registers an operator's services: the runtime, a controller, and the watches that trigger it.</summary>
-internal static class OperatorServices
+public static class OperatorServices
 {
     private delegate void Subscription<TEntity>(IServiceProvider provider);
 

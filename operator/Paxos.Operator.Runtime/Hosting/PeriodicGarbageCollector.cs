@@ -6,7 +6,7 @@ namespace Paxos.Operator.Runtime.Hosting;
 /// Collects garbage at intervals. Lists and resyncs of many clusters leave much garbage at once, and afterwards the operator allocates so
 /// little that .NET would not collect it for a long time.
 /// </summary>
-internal sealed class PeriodicGarbageCollector(TimeProvider time) : BackgroundService
+public sealed class PeriodicGarbageCollector(TimeProvider time) : BackgroundService
 {
     /// <summary>Not shorter, because each collection pauses the process for some hundredths of a second.</summary>
     private static readonly TimeSpan Interval = TimeSpan.FromSeconds(30);

@@ -8,7 +8,7 @@ namespace Paxos.Operator.Runtime.Watching;
 /// A cache of the objects of one kind, filled by a reflector. It may be stale, so read from the API server before any destructive action.
 /// Cached objects must not be modified.
 /// </summary>
-internal sealed class EntityStore<TEntity>
+public sealed class EntityStore<TEntity>
     where TEntity : class, IKubernetesObject<V1ObjectMeta>
 {
     private readonly ConcurrentDictionary<ObjectKey, TEntity> objects = new();

@@ -1,8 +1,8 @@
 using k8s.Models;
 using Microsoft.Extensions.Logging;
+using Paxos.Deployment.Resource;
+using Paxos.Deployment.Validation;
 using Paxos.Kubernetes;
-using Paxos.Operator.Api.Resource;
-using Paxos.Operator.Api.Validation;
 using Paxos.Operator.Planning;
 using Paxos.Operator.Planning.Actions;
 using Paxos.Operator.Planning.Observing;

@@ -1,8 +1,7 @@
 using k8s;
 using k8s.Models;
+using Paxos.Deployment.Resource;
 using Paxos.Kubernetes;
-using Paxos.Operator.Api.Nodes;
-using Paxos.Operator.Api.Resource;
 using Paxos.Operator.Planning.Observing;
 using Paxos.Operator.Planning.Switching;
 using Paxos.Operator.Runtime;

@@ -1,8 +1,8 @@
 using System.Text.Json.Nodes;
 using k8s;
 using k8s.Models;
-using Paxos.Operator.Api.Reading;
-using Paxos.Operator.Api.Resource;
+using Paxos.Deployment.Reading;
+using Paxos.Deployment.Resource;
 
 namespace Paxos.Operator.Clusters;
 

@@ -2,7 +2,7 @@ using k8s;
 using k8s.Models;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.DependencyInjection.Extensions;
-using Paxos.Operator.Api;
+using Paxos.Deployment;
 using Paxos.Operator.Planning;
 using Paxos.Operator.Runtime;
 using Paxos.Operator.Runtime.Controllers;

@@ -1,7 +1,7 @@
 using Grpc.Core;
+using Paxos.Deployment.Nodes;
+using Paxos.Deployment.Resource;
 using Paxos.Node.Protos;
-using Paxos.Operator.Api.Nodes;
-using Paxos.Operator.Api.Resource;
 using Paxos.Operator.Planning.Issuing;
 using Paxos.Operator.Planning.Observing;
 using Paxos.Operator.Runtime;

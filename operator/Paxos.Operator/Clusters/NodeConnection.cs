@@ -5,10 +5,10 @@ using System.Security.Cryptography.X509Certificates;
 using Grpc.Net.Client;
 using k8s.Models;
 using Paxos.Api.Certificates;
-using Paxos.Operator.Api;
-using Paxos.Operator.Api.Certificates;
-using Paxos.Operator.Api.Nodes;
-using Paxos.Operator.Api.Resource;
+using Paxos.Deployment;
+using Paxos.Deployment.Certificates;
+using Paxos.Deployment.Nodes;
+using Paxos.Deployment.Resource;
 using Paxos.Operator.Planning.Objects;
 using Paxos.Operator.Planning.Observing;
 

@@ -4,9 +4,9 @@ using System.Text.Json;
 using Grpc.Core;
 using k8s.Models;
 using Paxos.Api.Status;
+using Paxos.Deployment;
+using Paxos.Deployment.Nodes;
 using Paxos.Node.Protos;
-using Paxos.Operator.Api;
-using Paxos.Operator.Api.Nodes;
 using Paxos.Operator.Planning.Actions;
 using Paxos.Operator.Planning.Observing;
 

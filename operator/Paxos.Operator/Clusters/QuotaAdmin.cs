@@ -1,6 +1,6 @@
 using Grpc.Core;
-using Paxos.Operator.Api.Nodes;
-using Paxos.Operator.Api.Quotas;
+using Paxos.Deployment.Nodes;
+using Paxos.Deployment.Quotas;
 using Paxos.Operator.Planning.Actions;
 using Paxos.Operator.Planning.Observing;
 

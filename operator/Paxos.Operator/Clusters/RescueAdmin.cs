@@ -1,6 +1,6 @@
 using Grpc.Core;
+using Paxos.Deployment.Nodes;
 using Paxos.Node.Protos;
-using Paxos.Operator.Api.Nodes;
 using Paxos.Operator.Planning.Observing;
 using Paxos.Operator.Planning.Rules;
 

@@ -2,7 +2,7 @@ using System.Diagnostics;
 using System.Security.Cryptography;
 using System.Text;
 using k8s.Models;
-using Paxos.Operator.Api.Certificates;
+using Paxos.Deployment.Certificates;
 using Paxos.Operator.Planning.Actions;
 using Paxos.Operator.Planning.Issuing;
 

@@ -1,10 +1,10 @@
 using System.Net;
 using k8s;
 using k8s.Models;
+using Paxos.Deployment;
+using Paxos.Deployment.Nodes;
+using Paxos.Deployment.Resource;
 using Paxos.Kubernetes;
-using Paxos.Operator.Api;
-using Paxos.Operator.Api.Nodes;
-using Paxos.Operator.Api.Resource;
 using Paxos.Operator.Planning.Issuing;
 using Paxos.Operator.Planning.Objects;
 using Paxos.Operator.Planning.Observing;

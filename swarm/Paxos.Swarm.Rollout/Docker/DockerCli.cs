@@ -10,7 +10,7 @@ namespace Paxos.Swarm.Rollout.Docker;
 /// <summary>
 /// Runs Docker commands. It uses the docker CLI instead of the API, because the CLI handles contexts, credentials and remote hosts.
 /// </summary>
-internal sealed class DockerCli(string program)
+public sealed class DockerCli(string program)
 {
     /// <summary>The environment variable that names another program than <c>docker</c>.</summary>
     public const string Variable = "PAXOS_DOCKER";

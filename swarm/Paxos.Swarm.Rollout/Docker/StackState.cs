@@ -1,7 +1,7 @@
 using System.Text.Json.Nodes;
 using Paxos.Administration.Failures;
-using Paxos.Operator.Api;
-using Paxos.Operator.Api.Nodes;
+using Paxos.Deployment;
+using Paxos.Deployment.Nodes;
 
 namespace Paxos.Swarm.Rollout.Docker;
 
@@ -11,7 +11,7 @@ namespace Paxos.Swarm.Rollout.Docker;
 /// <param name="State">Swarm's text, such as <c>Running 3 minutes ago</c>.</param>
 /// <param name="Error">The reason why it does not run; empty otherwise.</param>
 /// <param name="Restarts">The number of earlier tasks, of which Swarm remembers five.</param>
-internal sealed record TaskState(string Id, string Host, string Image, string State, string Error, int Restarts)
+public sealed record TaskState(string Id, string Host, string Image, string State, string Error, int Restarts)
 {
     /// <summary>The state of a service without a task.</summary>
     public static TaskState None { get; } = new("", "", "", "None", "", 0);
@@ -35,7 +35,7 @@ internal sealed record TaskState(string Id, string Host, string Image, string St
 /// <param name="Spec">The <c>Spec</c> of <c>docker service inspect</c>.</param>
 /// <param name="Ports">Maps container ports to published ports.</param>
 /// <param name="UpdatePaused">Whether Swarm has stopped the latest update because the new task failed.</param>
-internal sealed record StackService(
+public sealed record StackService(
     string Name,
     string Node,
     string Role,
@@ -85,7 +85,7 @@ internal sealed record StackService(
 }
 
 /// <summary>Reads the state of a stack from Swarm.</summary>
-internal static class StackState
+public static class StackState
 {
     /// <summary>Reads the services of an existing stack.</summary>
     /// <exception cref="CommandFailure">There is no such stack, or it was not made from a PaxosCluster.</exception>

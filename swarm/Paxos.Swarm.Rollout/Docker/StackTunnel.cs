@@ -1,7 +1,7 @@
 using System.Diagnostics;
 using Paxos.Administration.Connections;
 using Paxos.Administration.Failures;
-using Paxos.Operator.Api.Nodes;
+using Paxos.Deployment.Nodes;
 
 namespace Paxos.Swarm.Rollout.Docker;
 

@@ -7,7 +7,7 @@ namespace Paxos.Swarm.Rollout.Docker;
 /// <param name="Address">The address of its published ports.</param>
 /// <param name="IsUp">Whether the managers can reach it.</param>
 /// <param name="AcceptsTasks">Whether it may run containers; a drained host may not.</param>
-internal sealed record SwarmHost(
+public sealed record SwarmHost(
     string Id, string Name, string Address, bool IsUp, bool AcceptsTasks, IReadOnlyDictionary<string, string> Labels)
 {
     /// <summary>The prefix of constraints on labels.</summary>
@@ -28,7 +28,7 @@ internal sealed record SwarmHost(
 
 /// <summary>The hosts of the swarm, without old entries of hosts that left and joined again.</summary>
 /// <param name="LocalId">The manager that runs this command's calls.</param>
-internal sealed record SwarmHosts(IReadOnlyList<SwarmHost> All, string LocalId)
+public sealed record SwarmHosts(IReadOnlyList<SwarmHost> All, string LocalId)
 {
     private const string Loopback = "127.0.0.1";
 

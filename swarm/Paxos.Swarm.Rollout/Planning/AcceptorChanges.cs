@@ -1,7 +1,7 @@
 using Paxos.Administration.Failures;
 using Paxos.Administration.Reconfiguring;
+using Paxos.Deployment.Nodes;
 using Paxos.Node.Protos;
-using Paxos.Operator.Api.Nodes;
 
 namespace Paxos.Swarm.Rollout.Planning;
 

@@ -1,7 +1,7 @@
 using System.Globalization;
 using Paxos.Administration.Tls;
-using Paxos.Operator.Api;
-using Paxos.Operator.Api.Certificates;
+using Paxos.Deployment;
+using Paxos.Deployment.Certificates;
 using Paxos.Swarm.Rollout.Docker;
 
 namespace Paxos.Swarm.Rollout.Planning;
@@ -12,7 +12,7 @@ namespace Paxos.Swarm.Rollout.Planning;
 /// <param name="Trusted">Fingerprints of the CAs that the node trusts.</param>
 /// <param name="Due">When the first certificate is due for renewal, at two thirds of its lifetime.</param>
 /// <param name="End">When the first one expires.</param>
-internal sealed record CertificateLabels(string Folder, string[] Issuers, string[] Trusted, DateTimeOffset Due, DateTimeOffset End)
+public sealed record CertificateLabels(string Folder, string[] Issuers, string[] Trusted, DateTimeOffset Due, DateTimeOffset End)
 {
     private const string Prefix = "paxos.dev/tls-";
 

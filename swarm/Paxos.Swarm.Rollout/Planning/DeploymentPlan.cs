@@ -3,7 +3,7 @@ using Paxos.Swarm.Rollout.Docker;
 namespace Paxos.Swarm.Rollout.Planning;
 
 /// <param name="AllowsDowntime">Whether all changed nodes may restart at once, although nothing can be written until most are back.</param>
-internal sealed record DeploymentOptions(bool AllowsDowntime)
+public sealed record DeploymentOptions(bool AllowsDowntime)
 {
     /// <summary>Whether only the certificates are renewed. Any other change is then refused.</summary>
     public bool Renews { get; init; }
@@ -18,7 +18,7 @@ internal sealed record DeploymentOptions(bool AllowsDowntime)
     public string? Snapshot { get; init; }
 }
 
-internal enum RecoverySource
+public enum RecoverySource
 {
     /// <summary><c>spec.bootstrap</c> or <c>spec.replicaOf</c>.</summary>
     Resource,

@@ -1,5 +1,5 @@
 using Paxos.Administration.Failures;
-using Paxos.Operator.Api.Nodes;
+using Paxos.Deployment.Nodes;
 
 namespace Paxos.Swarm.Rollout.Planning;
 

@@ -1,12 +1,12 @@
 using Paxos.Administration.Reporting;
 using Paxos.Api.Status;
+using Paxos.Deployment.Nodes;
 using Paxos.Node.Protos;
-using Paxos.Operator.Api.Nodes;
 
 namespace Paxos.Swarm.Rollout.Planning;
 
 /// <summary>Describes a stack that replicates another cluster.</summary>
-internal static class ReplicaDescription
+public static class ReplicaDescription
 {
     public static string Describe(ReplicaInfo incomplete) => Describe(ToStatus(incomplete));
 

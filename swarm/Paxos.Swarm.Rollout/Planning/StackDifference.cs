@@ -1,4 +1,4 @@
-using Paxos.Operator.Api.Nodes;
+using Paxos.Deployment.Nodes;
 using Paxos.Swarm.Rollout.Docker;
 
 namespace Paxos.Swarm.Rollout.Planning;

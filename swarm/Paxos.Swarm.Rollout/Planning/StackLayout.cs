@@ -1,7 +1,7 @@
 using Paxos.Administration.Failures;
-using Paxos.Operator.Api.Nodes;
-using Paxos.Operator.Api.Resource;
-using Paxos.Operator.Api.Validation;
+using Paxos.Deployment.Nodes;
+using Paxos.Deployment.Resource;
+using Paxos.Deployment.Validation;
 using Paxos.Swarm.Rollout.Docker;
 
 namespace Paxos.Swarm.Rollout.Planning;

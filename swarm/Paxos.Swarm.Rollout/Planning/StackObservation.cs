@@ -1,7 +1,7 @@
 using System.Text.Json.Nodes;
 using Paxos.Administration.Failures;
+using Paxos.Deployment.Nodes;
 using Paxos.Node.Protos;
-using Paxos.Operator.Api.Nodes;
 using Paxos.Swarm.Rollout.Docker;
 
 namespace Paxos.Swarm.Rollout.Planning;

@@ -1,6 +1,6 @@
 using Paxos.Administration.Failures;
-using Paxos.Operator.Api.Nodes;
-using Paxos.Operator.Api.Resource;
+using Paxos.Deployment.Nodes;
+using Paxos.Deployment.Resource;
 
 namespace Paxos.Swarm.Rollout.Planning;
 

@@ -1,6 +1,6 @@
 using Paxos.Administration.Failures;
 using Paxos.Administration.Reporting;
-using Paxos.Operator.Api.Nodes;
+using Paxos.Deployment.Nodes;
 using Paxos.Swarm.Rollout.Docker;
 
 namespace Paxos.Swarm.Rollout.Planning;

@@ -2,7 +2,7 @@ using System.Runtime.InteropServices;
 using Paxos.Administration.Failures;
 using Paxos.Administration.Security;
 using Paxos.Processes.Load;
-using Paxos.Protocol.Store;
+using Paxos.Store;
 using Paxos.Testing.Store;
 
 namespace Paxos.Bench.Recorded;

@@ -5,10 +5,10 @@ using Paxos.Bench.Systems;
 using Paxos.Disk.Journals;
 using Paxos.Disk.Segments;
 using Paxos.Node.Disk.Linux;
-using Paxos.Protocol.Encoding;
-using Paxos.Protocol.Store;
-using Paxos.Protocol.Store.Codecs;
-using Paxos.Protocol.Store.Engine;
+using Paxos.Primitives.Encoding;
+using Paxos.Store;
+using Paxos.Store.Codecs;
+using Paxos.Store.Engine;
 
 namespace Paxos.Bench.Stages;
 

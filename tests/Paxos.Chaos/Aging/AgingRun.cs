@@ -1,8 +1,8 @@
 using System.Diagnostics;
 using Grpc.Core;
+using Paxos.Primitives;
 using Paxos.Processes;
 using Paxos.Processes.Isolation;
-using Paxos.Protocol;
 
 namespace Paxos.Chaos.Aging;
 

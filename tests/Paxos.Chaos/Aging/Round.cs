@@ -1,5 +1,5 @@
 using Paxos.Processes.Load;
-using Paxos.Protocol.Store;
+using Paxos.Store;
 
 namespace Paxos.Chaos.Aging;
 

@@ -2,7 +2,7 @@ using System.Security.Cryptography;
 using System.Text;
 using Paxos.Processes;
 using Paxos.Processes.Load;
-using Paxos.Protocol.Store;
+using Paxos.Store;
 
 namespace Paxos.Chaos.Aging;
 

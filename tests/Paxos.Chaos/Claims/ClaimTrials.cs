@@ -1,8 +1,8 @@
 using Paxos.Chaos.Faults;
 using Paxos.Chaos.Machine;
+using Paxos.Primitives;
 using Paxos.Processes;
 using Paxos.Processes.Isolation;
-using Paxos.Protocol;
 
 namespace Paxos.Chaos.Claims;
 

@@ -1,7 +1,7 @@
 using System.Diagnostics;
 using System.Globalization;
+using Paxos.Primitives;
 using Paxos.Processes;
-using Paxos.Protocol;
 
 namespace Paxos.Chaos.Faults;
 

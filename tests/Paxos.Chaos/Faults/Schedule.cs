@@ -1,7 +1,7 @@
 using System.Diagnostics;
+using Paxos.Primitives;
 using Paxos.Processes;
 using Paxos.Processes.Isolation;
-using Paxos.Protocol;
 
 namespace Paxos.Chaos.Faults;
 

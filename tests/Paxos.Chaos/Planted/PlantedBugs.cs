@@ -31,12 +31,12 @@ internal static class PlantedBugs
     private static readonly (string File, string Piece, string Planted)[] Changes =
     [
         ("Paxos.Node/KvFastPath.cs", "handler(request, ", "PlantedCalls.ServeAsync(handler, request, "),
-        ("Paxos.Protocol/SharedFeed.cs", "servesAll ? result.Next", """$ + (Planted.Strikes("FeedSkipsRevision") ? 1 : 0)"""),
-        ("Paxos.Protocol/SharedFeed.cs", "servesAll ? result.Next", """$ - (Planted.Strikes("FeedRepeatsRevision") ? 1 : 0)"""),
-        ("Paxos.Protocol/SessionCommands.cs", "watch.Position <= revision", """$ && !Planted.Is("WatchJoinsAhead")"""),
-        ("Paxos.Protocol/EventBatch.cs", "new(selected", "new(Planted.Cut(selected)"),
-        ("Paxos.Protocol/ProgressReporter.cs", "NoWatch, revision", """$ + (Planted.Is("ProgressIsAhead") ? 1 : 0)"""),
-        ("Paxos.Protocol/EventBatch.cs", "options.HasFlag(EventOptions.Previous)", """($ && !Planted.Strikes("PreviousValueIsLost"))"""),
+        ("Paxos.Serving/SharedFeed.cs", "servesAll ? result.Next", """$ + (Planted.Strikes("FeedSkipsRevision") ? 1 : 0)"""),
+        ("Paxos.Serving/SharedFeed.cs", "servesAll ? result.Next", """$ - (Planted.Strikes("FeedRepeatsRevision") ? 1 : 0)"""),
+        ("Paxos.Serving/SessionCommands.cs", "watch.Position <= revision", """$ && !Planted.Is("WatchJoinsAhead")"""),
+        ("Paxos.Serving/EventBatch.cs", "new(selected", "new(Planted.Cut(selected)"),
+        ("Paxos.Serving/ProgressReporter.cs", "NoWatch, revision", """$ + (Planted.Is("ProgressIsAhead") ? 1 : 0)"""),
+        ("Paxos.Serving/EventBatch.cs", "options.HasFlag(EventOptions.Previous)", """($ && !Planted.Strikes("PreviousValueIsLost"))"""),
     ];
 
     /// <returns>The program's exit code.</returns>

@@ -2,7 +2,6 @@ using Paxos.Administration.Tls;
 using Paxos.Cli.Local;
 using Paxos.Cli.Streams;
 using Paxos.Etcd.Tests.Servers;
-using Paxos.Processes;
 
 namespace Paxos.Etcd.Tests.Commands;
 

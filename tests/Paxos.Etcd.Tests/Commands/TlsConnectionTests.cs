@@ -1,7 +1,7 @@
 using System.Text;
 using Paxos.Administration.Connections;
 using Paxos.Administration.Security;
-using Paxos.Operator.Api.Certificates;
+using Paxos.Deployment.Certificates;
 
 namespace Paxos.Etcd.Tests.Commands;
 

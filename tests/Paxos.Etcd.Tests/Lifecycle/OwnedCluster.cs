@@ -1,9 +1,9 @@
 using System.Text.Json.Nodes;
 using Paxos.Backup.Format;
+using Paxos.Consensus.Starting;
 using Paxos.Etcd.Tests.Replicas;
+using Paxos.Primitives.Modes;
 using Paxos.Processes;
-using Paxos.Protocol.Lifecycle;
-using Paxos.Protocol.Store;
 using Paxos.Simulator.Lifecycle.Owning;
 
 namespace Paxos.Etcd.Tests.Lifecycle;

@@ -1,6 +1,6 @@
 using System.Diagnostics;
 using Paxos.Node.Tests.Archiving;
-using Paxos.Protocol;
+using Paxos.Primitives;
 using Paxos.Simulator;
 using Paxos.Simulator.Features;
 using Paxos.Simulator.Lifecycle.Owning;

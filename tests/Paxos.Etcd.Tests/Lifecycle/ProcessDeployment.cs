@@ -4,7 +4,7 @@ using Paxos.Administration.Failures;
 using Paxos.Backup.Format;
 using Paxos.Etcd.Tests.Replicas;
 using Paxos.Node.Tests.Archiving;
-using Paxos.Protocol.Store;
+using Paxos.Primitives.Modes;
 using Paxos.Simulator.Lifecycle.Owning;
 
 namespace Paxos.Etcd.Tests.Lifecycle;

@@ -6,7 +6,6 @@ using Paxos.Node.Protos;
 using Xunit.Abstractions;
 using static Google.Protobuf.ByteString;
 using Stage = Paxos.Node.Protos.ReplicaInfo.Types.Stage;
-using Store = Paxos.Node.Protos.Etcd.KV.KVClient;
 
 namespace Paxos.Etcd.Tests.Replicas;
 
@@ -92,7 +91,7 @@ public sealed class InterruptedSwitchoverTests(ITestOutputHelper output)
         var key = $"w{acknowledged.Count}";
         try
         {
-            await new Store(channel).PutAsync(new() { Key = CopyFromUtf8(key) });
+            await new Node.Protos.Etcd.KV.KVClient(channel).PutAsync(new() { Key = CopyFromUtf8(key) });
             acknowledged.Add(key);
             return true;
         }

@@ -1,7 +1,7 @@
 using System.Collections.Concurrent;
 using Paxos.Linearizability.Models;
 using Paxos.Processes.Load;
-using Paxos.Protocol.Store;
+using Paxos.Store;
 
 namespace Paxos.Etcd.Tests.Replicas;
 

@@ -4,7 +4,7 @@ using Paxos.Linearizability.Etcd;
 using Paxos.Node.Protos;
 using Paxos.Processes;
 using Paxos.Processes.Load;
-using Paxos.Protocol.Store;
+using Paxos.Store;
 using Xunit.Abstractions;
 using Stage = Paxos.Node.Protos.ReplicaInfo.Types.Stage;
 

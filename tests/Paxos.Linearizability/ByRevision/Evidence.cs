@@ -1,6 +1,6 @@
 using System.Runtime.InteropServices;
 using Paxos.Linearizability.Models;
-using Paxos.Protocol.Store;
+using Paxos.Store;
 using Paxos.Testing.Store;
 
 namespace Paxos.Linearizability.ByRevision;

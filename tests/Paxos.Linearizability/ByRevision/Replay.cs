@@ -1,6 +1,6 @@
 using Paxos.Linearizability.Models;
 using Paxos.Linearizability.Text;
-using Paxos.Protocol.Store;
+using Paxos.Store;
 using Paxos.Testing.Store;
 
 namespace Paxos.Linearizability.ByRevision;

@@ -1,7 +1,7 @@
 using System.Globalization;
 using Paxos.Linearizability.Models;
 using Paxos.Linearizability.Text;
-using Paxos.Protocol.Store;
+using Paxos.Store;
 using Paxos.Testing.Store;
 
 namespace Paxos.Linearizability.ByRevision;

@@ -1,5 +1,5 @@
 using Paxos.Linearizability.Models;
-using Paxos.Protocol.Store;
+using Paxos.Store;
 using Paxos.Testing.Store;
 
 namespace Paxos.Linearizability.ByRevision;

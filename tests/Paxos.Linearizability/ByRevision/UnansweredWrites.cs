@@ -1,8 +1,8 @@
 using System.Runtime.InteropServices;
 using Paxos.Linearizability.Models;
-using Paxos.Protocol.Encoding;
-using Paxos.Protocol.Store;
-using Paxos.Protocol.Store.Codecs;
+using Paxos.Primitives.Encoding;
+using Paxos.Store;
+using Paxos.Store.Codecs;
 using Paxos.Testing.Store;
 
 namespace Paxos.Linearizability.ByRevision;

@@ -1,7 +1,7 @@
 using System.Diagnostics;
 using System.Globalization;
 using Paxos.Linearizability.ByRevision;
-using Paxos.Protocol;
+using Paxos.Primitives;
 
 namespace Paxos.Linearizability.Commands;
 

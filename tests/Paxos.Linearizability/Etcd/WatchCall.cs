@@ -1,5 +1,5 @@
 using Paxos.Linearizability.Text;
-using Paxos.Protocol.Store;
+using Paxos.Store;
 
 namespace Paxos.Linearizability.Etcd;
 

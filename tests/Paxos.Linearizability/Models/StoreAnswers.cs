@@ -1,7 +1,7 @@
-using Paxos.Protocol.Encoding;
-using Paxos.Protocol.Sessions;
-using Paxos.Protocol.Store;
-using Paxos.Protocol.Store.Codecs;
+using Paxos.Primitives.Encoding;
+using Paxos.Serving.Sessions;
+using Paxos.Store;
+using Paxos.Store.Codecs;
 
 namespace Paxos.Linearizability.Models;
 

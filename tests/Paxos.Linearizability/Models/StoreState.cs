@@ -1,4 +1,4 @@
-using Paxos.Protocol.Store;
+using Paxos.Store;
 using Paxos.Testing.Store;
 
 namespace Paxos.Linearizability.Models;

@@ -1,6 +1,6 @@
 using System.Diagnostics;
 using Paxos.Linearizability.Etcd;
-using Paxos.Protocol.Store;
+using Paxos.Store;
 
 namespace Paxos.Linearizability.Text;
 

@@ -1,7 +1,7 @@
 using System.Globalization;
 using System.Text;
 using Paxos.Linearizability.Models;
-using Paxos.Protocol.Store;
+using Paxos.Store;
 using Paxos.Testing.Store;
 
 namespace Paxos.Linearizability.Text;

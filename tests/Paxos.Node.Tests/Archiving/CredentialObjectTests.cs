@@ -4,8 +4,8 @@ using Paxos.Backup.Format;
 using Paxos.Backup.Reading;
 using Paxos.Backup.Secrets;
 using Paxos.Backup.Storage;
+using Paxos.Consensus.Log;
 using Paxos.Node.Protos;
-using Paxos.Protocol.Log;
 
 namespace Paxos.Node.Tests.Archiving;
 

@@ -3,9 +3,9 @@ using Paxos.Api.Files;
 using Paxos.Backup.Origins;
 using Paxos.Backup.Reading;
 using Paxos.Backup.Storage;
+using Paxos.Consensus.Log;
 using Paxos.Node.Tests.Disk;
-using Paxos.Protocol.Log;
-using Paxos.Protocol.Messages;
+using Paxos.Serving.Messages;
 
 namespace Paxos.Node.Tests.Archiving;
 

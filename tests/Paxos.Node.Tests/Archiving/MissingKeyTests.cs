@@ -2,7 +2,7 @@ using Paxos.Backup.Format;
 using Paxos.Backup.Reading;
 using Paxos.Backup.Storage;
 using Paxos.Backup.Writing;
-using Paxos.Protocol.Store;
+using Paxos.Store;
 using static Paxos.Node.Tests.Archiving.ScriptedLearner;
 using static Paxos.Testing.Store.StoreTexts;
 

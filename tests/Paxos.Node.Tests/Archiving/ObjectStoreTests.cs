@@ -160,7 +160,7 @@ public abstract class ObjectStoreTests(S3Server server)
     private static void Upload(IObjectStore store, IEnumerable<(string Name, byte[] Content)> objects) =>
         Parallel.ForEach(objects, new ParallelOptions { MaxDegreeOfParallelism = 4 }, entry => store.Write(entry.Name, entry.Content));
 
-    protected S3Store Open(
+    private protected S3Store Open(
         string? endpoint = null, string bucket = S3Server.Bucket, string user = "writer", string secret = S3Server.Secret) =>
         new(new(bucket, "p/", endpoint ?? $"http://127.0.0.1:{server.Port}"), S3Server.SettingsOf(user, secret), default);
 }

@@ -1,7 +1,8 @@
 using Paxos.Backup.Reading;
 using Paxos.Backup.Storage;
 using Paxos.Backup.Writing;
-using Paxos.Protocol.Store;
+using Paxos.Primitives.Modes;
+using Paxos.Store;
 using static Paxos.Testing.Store.StoreTexts;
 
 namespace Paxos.Node.Tests.Archiving;

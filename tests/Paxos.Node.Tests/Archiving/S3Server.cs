@@ -21,7 +21,7 @@ public abstract class S3Server : IAsyncLifetime, IDisposable
     public string CredentialsFile => folder.Sub("credentials");
 
     /// <summary>A user's keys, and nothing of this machine.</summary>
-    public static AwsSettings SettingsOf(string user, string secret = Secret) => new(name => name switch
+    internal static AwsSettings SettingsOf(string user, string secret = Secret) => new(name => name switch
     {
         "AWS_ACCESS_KEY_ID" => user,
         "AWS_SECRET_ACCESS_KEY" => secret,

@@ -3,8 +3,8 @@ using Paxos.Backup.Origins;
 using Paxos.Backup.Reading;
 using Paxos.Backup.Storage;
 using Paxos.Backup.Writing;
-using Paxos.Protocol.Lifecycle;
-using Paxos.Protocol.Log;
+using Paxos.Consensus.Log;
+using Paxos.Consensus.Starting;
 
 namespace Paxos.Node.Tests.Archiving;
 

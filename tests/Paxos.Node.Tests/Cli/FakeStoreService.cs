@@ -4,7 +4,7 @@ using Paxos.Node.Protos;
 namespace Paxos.Node.Tests.Cli;
 
 /// <summary>The store's calls, served by <see cref="FakeStore"/>.</summary>
-public sealed class FakeStoreService(FakeStore store) : Store.StoreBase
+public sealed class FakeStoreService(FakeStore store) : Protos.Store.StoreBase
 {
     public override async Task<WriteResponse> Append(AppendRequest request, ServerCallContext context)
     {

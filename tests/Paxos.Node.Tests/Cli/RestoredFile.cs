@@ -3,9 +3,9 @@ using Paxos.Backup.Etcd;
 using Paxos.Backup.Format;
 using Paxos.Backup.Origins;
 using Paxos.Backup.Reading;
-using Paxos.Protocol.Messages;
-using Paxos.Protocol.Store;
-using Paxos.Protocol.Store.Engine;
+using Paxos.Serving.Messages;
+using Paxos.Store;
+using Paxos.Store.Engine;
 
 namespace Paxos.Node.Tests.Cli;
 

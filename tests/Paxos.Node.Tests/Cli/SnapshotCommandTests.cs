@@ -3,8 +3,8 @@ using Paxos.Node.Protos.Etcd;
 using Paxos.Node.Tests.ClientApi.Etcd;
 using Paxos.Node.Tests.Disk;
 using Paxos.Processes;
-using Paxos.Protocol.Messages;
-using Paxos.Protocol.Store;
+using Paxos.Serving.Messages;
+using Paxos.Store;
 
 namespace Paxos.Node.Tests.Cli;
 

@@ -1,5 +1,5 @@
 using System.Text.Json.Nodes;
-using Paxos.Operator.Api.Yaml;
+using Paxos.Deployment.Yaml;
 using YamlDotNet.Serialization;
 
 namespace Paxos.Node.Tests.Cli;

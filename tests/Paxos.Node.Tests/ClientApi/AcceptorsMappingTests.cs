@@ -1,7 +1,7 @@
 using Grpc.Core;
+using Paxos.Consensus.Messages;
 using Paxos.Node.ClientApi.Reconfiguring;
 using Paxos.Node.Protos;
-using Paxos.Protocol.Messages;
 
 namespace Paxos.Node.Tests.ClientApi;
 

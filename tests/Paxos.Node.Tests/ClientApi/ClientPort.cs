@@ -5,6 +5,7 @@ using Microsoft.AspNetCore.Hosting.Server;
 using Microsoft.AspNetCore.Hosting.Server.Features;
 using Microsoft.AspNetCore.Server.Kestrel.Core;
 using Microsoft.Extensions.DependencyInjection;
+using Paxos.Consensus.Reports;
 using Paxos.Node.ClientApi;
 using Paxos.Node.ClientApi.Etcd.Responses;
 using Paxos.Node.ClientApi.OwnApi;
@@ -18,10 +19,9 @@ using Paxos.Node.Settings.Memory;
 using Paxos.Node.Telemetry;
 using Paxos.Node.Telemetry.Logging;
 using Paxos.Node.Tests.Observability.Pages;
-using Paxos.Protocol;
-using Paxos.Protocol.Health;
-using Paxos.Protocol.Messages;
-using Paxos.Protocol.Reports;
+using Paxos.Primitives;
+using Paxos.Serving.Health;
+using Paxos.Serving.Messages;
 
 namespace Paxos.Node.Tests.ClientApi;
 
@@ -37,13 +37,13 @@ internal sealed class ClientPort : IAsyncDisposable
         this.app = app;
         Address = app.Services.GetRequiredService<IServer>().Features.Get<IServerAddressesFeature>()!.Addresses.Single();
         channel = GrpcChannel.ForAddress(Address);
-        Store = new Store.StoreClient(channel);
+        Store = new Protos.Store.StoreClient(channel);
         role = new FakeClientRole(app.Services, request => [answer(request)]);
     }
 
     public string Address { get; }
 
-    public Store.StoreClient Store { get; }
+    public Protos.Store.StoreClient Store { get; }
 
     public ClientRequests Requests => app.Services.GetRequiredService<ClientRequests>();
 

@@ -1,8 +1,8 @@
 using Paxos.Node.ClientApi.Requests;
 using Paxos.Node.EventLoop;
 using Paxos.Node.FlowControl.Scheduling;
-using Paxos.Protocol;
-using Paxos.Protocol.Messages;
+using Paxos.Primitives;
+using Paxos.Serving.Messages;
 
 namespace Paxos.Node.Tests.ClientApi;
 

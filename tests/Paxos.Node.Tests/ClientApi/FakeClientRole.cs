@@ -1,8 +1,8 @@
 using Microsoft.Extensions.DependencyInjection;
 using Paxos.Node.ClientApi.Requests;
 using Paxos.Node.EventLoop;
-using Paxos.Protocol;
-using Paxos.Protocol.Messages;
+using Paxos.Primitives;
+using Paxos.Serving.Messages;
 
 namespace Paxos.Node.Tests.ClientApi;
 

@@ -10,9 +10,9 @@ using Paxos.Node.FlowControl.Scheduling;
 using Paxos.Node.Telemetry.Metering;
 using Paxos.Node.Tests.ClientApi.Etcd;
 using Paxos.Node.Tests.Observability.Pages;
-using Paxos.Protocol;
-using Paxos.Protocol.FlowControl;
-using Paxos.Protocol.Messages;
+using Paxos.Primitives;
+using Paxos.Serving.FlowControl;
+using Paxos.Serving.Messages;
 
 namespace Paxos.Node.Tests.ClientApi;
 

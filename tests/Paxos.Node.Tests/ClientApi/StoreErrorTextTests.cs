@@ -1,6 +1,6 @@
 using Paxos.Node.ClientApi.Requests;
-using Paxos.Protocol.Store;
-using Paxos.Protocol.Store.Engine;
+using Paxos.Store;
+using Paxos.Store.Engine;
 
 namespace Paxos.Node.Tests.ClientApi;
 

@@ -5,11 +5,11 @@ using Paxos.Node.ClientApi;
 using Paxos.Node.ClientApi.Requests;
 using Paxos.Node.Network;
 using Paxos.Node.Protos;
-using Paxos.Protocol.Encoding;
-using Paxos.Protocol.Health;
-using Paxos.Protocol.Messages;
-using Paxos.Protocol.Store;
-using Paxos.Protocol.Store.Codecs;
+using Paxos.Primitives.Encoding;
+using Paxos.Serving.Health;
+using Paxos.Serving.Messages;
+using Paxos.Store;
+using Paxos.Store.Codecs;
 
 namespace Paxos.Node.Tests.ClientApi;
 
@@ -36,7 +36,7 @@ public sealed class StoreServiceTests
         await using var port = await ClientPort.StartAsync(request =>
         {
             kinds.Add(request.Kind);
-            var found = new Paxos.Protocol.Store.KeyValue("k"u8.ToArray(), "v"u8.ToArray(), 2, 3, 4);
+            var found = new Paxos.Store.KeyValue("k"u8.ToArray(), "v"u8.ToArray(), 2, 3, 4);
             return Done(request, new RangeResult(9, [found], true, 5));
         });
 
@@ -53,7 +53,7 @@ public sealed class StoreServiceTests
     [Fact]
     public async Task A_large_page_holds_its_reservation_until_its_caller_has_read_it()
     {
-        var found = new Paxos.Protocol.Store.KeyValue("k"u8.ToArray(), new byte[3_000_000], 2, 3, 4);
+        var found = new Paxos.Store.KeyValue("k"u8.ToArray(), new byte[3_000_000], 2, 3, 4);
         var read = new TaskCompletionSource();
         await using var port = await ClientPort.StartAsync(request =>
         {
@@ -68,8 +68,8 @@ public sealed class StoreServiceTests
         // A unary call would be read at once.
         var asStream = new Method<RangeRequest, RangeResponse>(
             MethodType.ServerStreaming,
-            Store.Descriptor.FullName,
-            nameof(Store.StoreClient.Range),
+            Protos.Store.Descriptor.FullName,
+            nameof(Protos.Store.StoreClient.Range),
             Marshallers.Create(request => request.ToByteArray(), RangeRequest.Parser.ParseFrom),
             Marshallers.Create(response => response.ToByteArray(), RangeResponse.Parser.ParseFrom));
         using var unread = channel.CreateCallInvoker().AsyncServerStreamingCall(asStream, host: null, default, all);
@@ -199,7 +199,7 @@ public sealed class StoreServiceTests
             .Select(_ => GrpcChannel.ForAddress(port.Address)).ToList();
 
         var answers = await Task.WhenAll(channels.Select(
-            channel => new Store.StoreClient(channel).AppendAsync(new AppendRequest()).ResponseAsync));
+            channel => new Protos.Store.StoreClient(channel).AppendAsync(new AppendRequest()).ResponseAsync));
 
         Assert.All(answers, answer => Assert.Equal(7, answer.Revision));
         channels.ForEach(channel => channel.Dispose());
@@ -212,7 +212,7 @@ public sealed class StoreServiceTests
         await port.Store.AppendAsync(new AppendRequest());
         using var second = GrpcChannel.ForAddress(port.Address);
 
-        var status = await FailureAsync(new Store.StoreClient(second).AppendAsync(new AppendRequest()));
+        var status = await FailureAsync(new Protos.Store.StoreClient(second).AppendAsync(new AppendRequest()));
         var answer = await port.Store.AppendAsync(new AppendRequest());
 
         Assert.NotEqual(StatusCode.OK, status.StatusCode);

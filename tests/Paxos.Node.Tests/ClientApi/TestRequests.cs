@@ -1,7 +1,7 @@
 using Paxos.Node.ClientApi.Requests;
 using Paxos.Node.EventLoop;
 using Paxos.Node.FlowControl;
-using Paxos.Protocol;
+using Paxos.Primitives;
 
 namespace Paxos.Node.Tests.ClientApi;
 

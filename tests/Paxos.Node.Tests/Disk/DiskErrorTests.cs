@@ -1,7 +1,7 @@
+using Paxos.Consensus.Log;
 using Paxos.Disk;
 using Paxos.Disk.Journals;
 using Paxos.Disk.Storage;
-using Paxos.Protocol.Log;
 using Paxos.Testing.Disks;
 
 namespace Paxos.Node.Tests.Disk;

@@ -1,10 +1,10 @@
+using Paxos.Consensus.Log;
+using Paxos.Consensus.Messages;
 using Paxos.Disk;
 using Paxos.Disk.Journals;
 using Paxos.Disk.Segments;
 using Paxos.Disk.Storage;
-using Paxos.Protocol;
-using Paxos.Protocol.Log;
-using Paxos.Protocol.Messages;
+using Paxos.Primitives;
 using Paxos.Testing.Disks;
 
 namespace Paxos.Node.Tests.Disk;

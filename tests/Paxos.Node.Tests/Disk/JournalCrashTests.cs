@@ -1,6 +1,6 @@
 using Paxos.Disk;
 using Paxos.Disk.Segments;
-using Paxos.Protocol;
+using Paxos.Primitives;
 using Paxos.Testing.Disks;
 using static Paxos.Node.Tests.Disk.JournalBench;
 

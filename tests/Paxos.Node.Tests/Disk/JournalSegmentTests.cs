@@ -259,8 +259,8 @@ public sealed class JournalSegmentTests
 
         Assert.Throws<DiskException>(() => Append(journal, 1, 100));
 
-        Assert.Throws<Paxos.Protocol.InvariantException>(() => Append(journal, 1, 100));
-        Assert.Throws<Paxos.Protocol.InvariantException>(journal.AppendSeal);
+        Assert.Throws<Paxos.Primitives.InvariantException>(() => Append(journal, 1, 100));
+        Assert.Throws<Paxos.Primitives.InvariantException>(journal.AppendSeal);
         Assert.Equal(1, syncs);
     }
 }

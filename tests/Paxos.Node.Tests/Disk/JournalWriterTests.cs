@@ -1,8 +1,8 @@
 using Microsoft.Extensions.Time.Testing;
+using Paxos.Consensus.Log;
+using Paxos.Consensus.Messages;
 using Paxos.Disk.Journals;
-using Paxos.Protocol;
-using Paxos.Protocol.Log;
-using Paxos.Protocol.Messages;
+using Paxos.Primitives;
 using Paxos.Testing.Disks;
 using static Paxos.Node.Tests.Disk.JournalBench;
 

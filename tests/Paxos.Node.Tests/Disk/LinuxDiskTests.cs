@@ -4,7 +4,7 @@ using Paxos.Disk.Journals;
 using Paxos.Disk.Segments;
 using Paxos.Node.Disk.Linux;
 using Paxos.Node.Disk.Threads;
-using Paxos.Protocol;
+using Paxos.Primitives;
 
 namespace Paxos.Node.Tests.Disk;
 

@@ -1,12 +1,12 @@
 using Microsoft.Extensions.Logging.Abstractions;
+using Paxos.Consensus.Log;
+using Paxos.Consensus.Messages;
 using Paxos.Disk;
 using Paxos.Disk.Segments;
 using Paxos.Disk.Storage;
 using Paxos.Node.Disk.Linux;
 using Paxos.Node.Disk.Threads;
 using Paxos.Node.Telemetry.Logging;
-using Paxos.Protocol.Log;
-using Paxos.Protocol.Messages;
 
 namespace Paxos.Node.Tests.Disk;
 

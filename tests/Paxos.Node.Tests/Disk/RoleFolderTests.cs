@@ -1,9 +1,9 @@
+using Paxos.Consensus.Log;
 using Paxos.Disk;
 using Paxos.Disk.Storage;
 using Paxos.Node.Disk.Linux;
 using Paxos.Node.Settings;
-using Paxos.Protocol;
-using Paxos.Protocol.Log;
+using Paxos.Primitives;
 
 namespace Paxos.Node.Tests.Disk;
 

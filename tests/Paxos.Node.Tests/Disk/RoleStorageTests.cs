@@ -1,9 +1,9 @@
 using System.Buffers.Binary;
+using Paxos.Consensus.Log;
+using Paxos.Consensus.Messages;
 using Paxos.Disk;
 using Paxos.Disk.Storage;
-using Paxos.Protocol;
-using Paxos.Protocol.Log;
-using Paxos.Protocol.Messages;
+using Paxos.Primitives;
 using Paxos.Testing.Disks;
 
 namespace Paxos.Node.Tests.Disk;

@@ -1,9 +1,9 @@
+using Paxos.Consensus.Log;
 using Paxos.Disk;
 using Paxos.Disk.Storage;
-using Paxos.Protocol.Encoding;
-using Paxos.Protocol.Log;
-using Paxos.Protocol.Messages;
-using Paxos.Protocol.Snapshots;
+using Paxos.Primitives.Encoding;
+using Paxos.Serving.Messages;
+using Paxos.Serving.Snapshots;
 using Paxos.Testing.Disks;
 
 namespace Paxos.Node.Tests.Disk;

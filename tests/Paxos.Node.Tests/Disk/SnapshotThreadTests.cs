@@ -1,11 +1,11 @@
 using System.Collections.Concurrent;
+using Paxos.Consensus.Log;
 using Paxos.Disk;
 using Paxos.Disk.Storage;
 using Paxos.Node.Disk.Threads;
-using Paxos.Protocol;
-using Paxos.Protocol.Log;
-using Paxos.Protocol.Messages;
-using Paxos.Protocol.Snapshots;
+using Paxos.Primitives;
+using Paxos.Serving.Messages;
+using Paxos.Serving.Snapshots;
 using Paxos.Testing.Disks;
 
 namespace Paxos.Node.Tests.Disk;

@@ -1,8 +1,8 @@
 using System.Collections.Concurrent;
+using Paxos.Consensus.Log;
 using Paxos.Disk;
 using Paxos.Disk.Segments;
 using Paxos.Node.Disk.Linux;
-using Paxos.Protocol.Log;
 using Paxos.Testing.Disks;
 
 namespace Paxos.Node.Tests.Disk;

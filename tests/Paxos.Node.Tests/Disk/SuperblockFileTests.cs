@@ -1,8 +1,8 @@
 using System.Buffers.Binary;
 using System.IO.Hashing;
+using Paxos.Consensus.Log;
 using Paxos.Disk;
 using Paxos.Disk.Storage;
-using Paxos.Protocol.Log;
 using Paxos.Testing.Disks;
 
 namespace Paxos.Node.Tests.Disk;

@@ -1,8 +1,8 @@
+using Paxos.Consensus.Log;
+using Paxos.Consensus.Messages;
 using Paxos.Disk;
 using Paxos.Disk.Segments;
 using Paxos.Disk.Storage;
-using Paxos.Protocol.Log;
-using Paxos.Protocol.Messages;
 using Paxos.Testing.Disks;
 
 namespace Paxos.Node.Tests.Disk;

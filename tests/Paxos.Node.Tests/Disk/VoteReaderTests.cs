@@ -1,8 +1,8 @@
+using Paxos.Consensus.Log;
+using Paxos.Consensus.Messages;
 using Paxos.Disk;
 using Paxos.Disk.Journals;
 using Paxos.Disk.Segments;
-using Paxos.Protocol.Log;
-using Paxos.Protocol.Messages;
 using Paxos.Testing.Disks;
 using static Paxos.Node.Tests.Disk.JournalBench;
 

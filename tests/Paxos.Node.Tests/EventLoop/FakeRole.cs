@@ -1,6 +1,6 @@
-using Paxos.Protocol;
-using Paxos.Protocol.Messages;
-using Paxos.Protocol.Nodes;
+using Paxos.Consensus.Messages;
+using Paxos.Consensus.Nodes;
+using Paxos.Primitives;
 
 namespace Paxos.Node.Tests.EventLoop;
 

@@ -1,7 +1,7 @@
 using Microsoft.Extensions.Time.Testing;
 using Paxos.Disk.Journals;
 using Paxos.Node.Tests.Disk;
-using Paxos.Protocol;
+using Paxos.Primitives;
 using Paxos.Testing.Disks;
 
 namespace Paxos.Node.Tests.EventLoop;

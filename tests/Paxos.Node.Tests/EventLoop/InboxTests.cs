@@ -1,6 +1,6 @@
+using Paxos.Consensus.Messages;
 using Paxos.Node.EventLoop;
-using Paxos.Protocol;
-using Paxos.Protocol.Messages;
+using Paxos.Primitives;
 
 namespace Paxos.Node.Tests.EventLoop;
 

@@ -1,11 +1,12 @@
 using System.Buffers;
+using Paxos.Consensus.Log;
+using Paxos.Consensus.Messages;
 using Paxos.Node.EventLoop;
 using Paxos.Node.Network.Peers;
 using Paxos.Node.Tests.Network.Peers;
-using Paxos.Protocol;
-using Paxos.Protocol.Encoding;
-using Paxos.Protocol.Log;
-using Paxos.Protocol.Messages;
+using Paxos.Primitives;
+using Paxos.Primitives.Encoding;
+using Paxos.Serving.Messages;
 
 namespace Paxos.Node.Tests.EventLoop;
 

@@ -1,13 +1,15 @@
 using System.Buffers;
 using Microsoft.Extensions.Time.Testing;
+using Paxos.Consensus.Gossip;
+using Paxos.Consensus.Gossip.Swim;
+using Paxos.Consensus.Log;
+using Paxos.Consensus.Messages;
+using Paxos.Consensus.Nodes;
 using Paxos.Node.EventLoop;
-using Paxos.Protocol;
-using Paxos.Protocol.Encoding;
-using Paxos.Protocol.Gossip;
-using Paxos.Protocol.Gossip.Swim;
-using Paxos.Protocol.Log;
-using Paxos.Protocol.Messages;
-using Paxos.Protocol.Nodes;
+using Paxos.Primitives;
+using Paxos.Primitives.Encoding;
+using Paxos.Serving;
+using Paxos.Serving.Messages;
 
 namespace Paxos.Node.Tests.EventLoop;
 

@@ -1,15 +1,16 @@
 using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Logging.Abstractions;
+using Paxos.Consensus.Gossip;
 using Paxos.Node.Disk.Threads;
 using Paxos.Node.EventLoop;
 using Paxos.Node.Hosting;
 using Paxos.Node.Settings;
-using Paxos.Protocol;
-using Paxos.Protocol.Encoding;
-using Paxos.Protocol.Gossip;
-using Paxos.Protocol.Messages;
-using Paxos.Protocol.Store;
-using Paxos.Protocol.Store.Codecs;
+using Paxos.Primitives;
+using Paxos.Primitives.Encoding;
+using Paxos.Serving;
+using Paxos.Serving.Messages;
+using Paxos.Store;
+using Paxos.Store.Codecs;
 
 namespace Paxos.Node.Tests.EventLoop;
 

@@ -1,6 +1,6 @@
 using Paxos.Node.EventLoop;
-using Paxos.Protocol;
-using Paxos.Protocol.Messages;
+using Paxos.Primitives;
+using Paxos.Serving.Messages;
 
 namespace Paxos.Node.Tests.EventLoop;
 

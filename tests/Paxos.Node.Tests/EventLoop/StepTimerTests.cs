@@ -1,9 +1,10 @@
 using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Time.Testing;
+using Paxos.Consensus.Messages;
 using Paxos.Node.EventLoop;
 using Paxos.Node.Telemetry.Logging;
 using Paxos.Node.Telemetry.Metering;
-using Paxos.Protocol.Messages;
+using Paxos.Serving.Messages;
 
 namespace Paxos.Node.Tests.EventLoop;
 

@@ -1,9 +1,9 @@
+using Paxos.Consensus.Gossip;
+using Paxos.Consensus.Reports;
 using Paxos.Node.Telemetry;
-using Paxos.Protocol;
-using Paxos.Protocol.Encoding;
-using Paxos.Protocol.FlowControl;
-using Paxos.Protocol.Gossip;
-using Paxos.Protocol.Reports;
+using Paxos.Primitives;
+using Paxos.Primitives.Encoding;
+using Paxos.Store.Capacity;
 
 namespace Paxos.Node.Tests.FlowControl;
 

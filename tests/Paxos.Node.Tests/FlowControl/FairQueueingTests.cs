@@ -4,11 +4,10 @@ using Paxos.Node.EventLoop;
 using Paxos.Node.FlowControl.Scheduling;
 using Paxos.Node.Network.Connections;
 using Paxos.Node.Tests.ClientApi;
-using Paxos.Protocol;
-using Paxos.Protocol.FlowControl;
-using Paxos.Protocol.Messages;
-using Paxos.Protocol.Scheduling;
-using Paxos.Protocol.Store;
+using Paxos.Primitives;
+using Paxos.Serving.FlowControl;
+using Paxos.Serving.Messages;
+using Paxos.Store;
 
 namespace Paxos.Node.Tests.FlowControl;
 

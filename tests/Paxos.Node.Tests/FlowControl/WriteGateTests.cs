@@ -1,10 +1,11 @@
+using Paxos.Consensus.Reports;
 using Paxos.Node.FlowControl;
 using Paxos.Node.Telemetry;
-using Paxos.Protocol;
-using Paxos.Protocol.FlowControl;
-using Paxos.Protocol.Reports;
-using Paxos.Protocol.Store;
-using Paxos.Protocol.Store.Engine;
+using Paxos.Primitives;
+using Paxos.Serving.FlowControl;
+using Paxos.Store;
+using Paxos.Store.Capacity;
+using Paxos.Store.Engine;
 
 namespace Paxos.Node.Tests.FlowControl;
 

@@ -1,10 +1,10 @@
 using System.Net;
+using Paxos.Consensus.Reports;
 using Paxos.Node.Hosting;
 using Paxos.Node.Settings;
 using Paxos.Node.Telemetry;
 using Paxos.Node.Tests.Cli;
 using Paxos.Node.Tests.Observability.Pages;
-using Paxos.Protocol.Reports;
 
 namespace Paxos.Node.Tests.Hosting;
 

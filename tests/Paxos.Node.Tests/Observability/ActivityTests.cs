@@ -1,10 +1,10 @@
 using System.Net;
 using Microsoft.Extensions.Time.Testing;
+using Paxos.Consensus.Gossip;
 using Paxos.Node.ClientApi.Traffic;
 using Paxos.Node.Observability.Collecting;
 using Paxos.Node.Protos;
 using Paxos.Node.Telemetry.Events;
-using Paxos.Protocol.Gossip;
 using static Paxos.Testing.Store.StoreTexts;
 
 namespace Paxos.Node.Tests.Observability;

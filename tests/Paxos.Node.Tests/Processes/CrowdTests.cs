@@ -1,4 +1,3 @@
-using Paxos.Processes;
 using Paxos.Processes.Crowds;
 
 namespace Paxos.Node.Tests.Processes;

@@ -1,10 +1,11 @@
 using Google.Protobuf;
 using Grpc.Core;
 using Grpc.Net.Client;
+using Paxos.Consensus.Log;
+using Paxos.Consensus.Messages;
 using Paxos.Node.Protos;
-using Paxos.Protocol;
-using Paxos.Protocol.Log;
-using Paxos.Protocol.Messages;
+using Paxos.Primitives;
+using Paxos.Serving.Messages;
 
 namespace Paxos.Node.Tests.Processes;
 

@@ -1,6 +1,6 @@
+using Paxos.Consensus.Log;
 using Paxos.Disk.Segments;
 using Paxos.Node.Disk.Linux;
-using Paxos.Protocol.Log;
 
 namespace Paxos.Node.Tests.Processes;
 

@@ -1,4 +1,3 @@
-using Paxos.Processes;
 using Paxos.Processes.Slowness;
 using Xunit.Abstractions;
 

@@ -6,7 +6,7 @@ using Paxos.Node.Protos.Etcd;
 using Paxos.Node.Tests.ClientApi.Etcd;
 using Paxos.Processes;
 using Paxos.Processes.Load;
-using RenewLeaseOperation = Paxos.Protocol.Store.RenewLeaseOperation;
+using RenewLeaseOperation = Paxos.Store.RenewLeaseOperation;
 
 namespace Paxos.Node.Tests.Processes;
 

@@ -1,9 +1,9 @@
 using Google.Protobuf;
 using Grpc.Core;
 using Grpc.Net.Client;
+using Paxos.Deployment.Certificates;
 using Paxos.Node.Protos.Etcd;
 using Paxos.Node.Tests.Network.Tls;
-using Paxos.Operator.Api.Certificates;
 using Paxos.Processes;
 
 namespace Paxos.Node.Tests.Processes;

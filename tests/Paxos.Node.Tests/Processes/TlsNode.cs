@@ -6,8 +6,8 @@ using System.Net.Sockets;
 using System.Security.Cryptography.X509Certificates;
 using System.Text;
 using Paxos.Api.Certificates;
+using Paxos.Deployment.Certificates;
 using Paxos.Node.Tests.Network.Tls;
-using Paxos.Operator.Api.Certificates;
 using Paxos.Processes;
 
 namespace Paxos.Node.Tests.Processes;

@@ -4,11 +4,11 @@ using System.Security.Authentication;
 using System.Security.Cryptography;
 using Google.Protobuf;
 using Grpc.Net.Client;
+using Paxos.Deployment.Certificates;
 using Paxos.Node.Hosting;
 using Paxos.Node.Protos.Etcd;
 using Paxos.Node.Tests.Disk;
 using Paxos.Node.Tests.Network.Tls;
-using Paxos.Operator.Api.Certificates;
 using Paxos.Processes;
 using static Paxos.Node.Tests.Network.Tls.TlsFiles;
 

@@ -9,7 +9,6 @@ using Paxos.Cli;
 using Paxos.Cli.Streams;
 using Paxos.Node.Observability.Pages;
 using Paxos.Node.Settings;
-using Paxos.Node.Telemetry;
 using Paxos.Node.Telemetry.Events;
 using Paxos.Node.Telemetry.Logging;
 using Paxos.Node.Tests.ClientApi.Etcd;
@@ -130,7 +129,7 @@ internal static partial class PublicInterface
     {
         using var logs = new LogRing(new LogRingOptions(), TimeProvider.System);
         var events = new EventCounters();
-        foreach (var type in typeof(Protocol.Event).Assembly.GetTypes().Where(type => type.IsSubclassOf(typeof(Protocol.Event))))
+        foreach (var type in typeof(Paxos.Primitives.Event).Assembly.GetTypes().Where(type => type.IsSubclassOf(typeof(Paxos.Primitives.Event))))
         {
             events.Count(type.Name, LogLevel.Information);
         }

@@ -1,7 +1,7 @@
 using Paxos.Backup.Etcd;
 using Paxos.Node.Replication.Source;
-using Paxos.Protocol.Store;
-using Paxos.Protocol.Store.Engine;
+using Paxos.Store;
+using Paxos.Store.Engine;
 using static Paxos.Testing.Store.StoreTexts;
 
 namespace Paxos.Node.Tests.Replication;

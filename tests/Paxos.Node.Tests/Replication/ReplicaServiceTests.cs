@@ -1,8 +1,8 @@
 using Google.Protobuf;
 using Grpc.Core;
 using Paxos.Node.Replication;
-using Paxos.Protocol.Store;
-using Paxos.Protocol.Store.Codecs;
+using Paxos.Store;
+using Paxos.Store.Codecs;
 using static Paxos.Testing.Store.StoreTexts;
 
 namespace Paxos.Node.Tests.Replication;

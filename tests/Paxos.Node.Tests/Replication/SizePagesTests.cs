@@ -1,8 +1,8 @@
 using Paxos.Backup.Etcd;
 using Paxos.Node.Replication.Source;
-using Paxos.Protocol.Replicating;
-using Paxos.Protocol.Store;
-using Paxos.Protocol.Store.Engine;
+using Paxos.Replication;
+using Paxos.Store;
+using Paxos.Store.Engine;
 using static Paxos.Testing.Store.StoreTexts;
 
 namespace Paxos.Node.Tests.Replication;

@@ -2,6 +2,7 @@ using System.Buffers.Binary;
 using Google.Protobuf;
 using Paxos.Node.Protos.Etcd;
 using Paxos.Node.Replication.Source;
+using Paxos.Primitives.Modes;
 
 namespace Paxos.Node.Tests.Replication;
 
@@ -31,7 +32,7 @@ public sealed class WatchReaderTests
         var (_, failure) = await ReadAsync(Frame(new() { Canceled = true, CancelReason = "etcdserver: permission denied" }));
 
         Assert.Equal([new WatchItem(null, IsLast: true, 8)], items);
-        Assert.Equal(Protocol.Store.ReplicaCondition.SourceDenied, Assert.IsType<SourceException>(failure).Problem.Condition);
+        Assert.Equal(ReplicaCondition.SourceDenied, Assert.IsType<SourceException>(failure).Problem.Condition);
     }
 
     [Theory]
@@ -49,7 +50,7 @@ public sealed class WatchReaderTests
 
         Assert.Equal([(5, true), (6, revision > 6)], items.Select(item => (item.Change!.ModRevision, item.IsLast)));
         var problem = Assert.IsType<SourceException>(failure).Problem;
-        Assert.Equal(Protocol.Store.ReplicaCondition.TooLarge, problem.Condition);
+        Assert.Equal(ReplicaCondition.TooLarge, problem.Condition);
         Assert.StartsWith($"revision {revision} has", problem.Detail, StringComparison.Ordinal);
     }
 

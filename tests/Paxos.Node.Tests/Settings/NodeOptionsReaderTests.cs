@@ -1,7 +1,8 @@
 using Microsoft.Extensions.Logging;
+using Paxos.Consensus.Gossip;
 using Paxos.Node.Settings;
-using Paxos.Protocol;
-using Paxos.Protocol.Gossip;
+using Paxos.Primitives;
+using Paxos.Serving;
 
 namespace Paxos.Node.Tests.Settings;
 

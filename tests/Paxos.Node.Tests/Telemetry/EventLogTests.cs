@@ -1,9 +1,9 @@
 using System.Runtime.CompilerServices;
 using Microsoft.Extensions.Logging;
+using Paxos.Consensus.Log;
 using Paxos.Node.Telemetry.Events;
 using Paxos.Node.Telemetry.Logging;
-using Paxos.Protocol;
-using Paxos.Protocol.Log;
+using Paxos.Primitives;
 
 namespace Paxos.Node.Tests.Telemetry;
 

@@ -1,9 +1,9 @@
 using System.Net.Security;
 using System.Text;
 using k8s.Models;
-using Paxos.Operator.Api;
-using Paxos.Operator.Api.Certificates;
-using Paxos.Operator.Api.Nodes;
+using Paxos.Deployment;
+using Paxos.Deployment.Certificates;
+using Paxos.Deployment.Nodes;
 using Paxos.Operator.Clusters;
 using Paxos.Operator.Planning.Observing;
 

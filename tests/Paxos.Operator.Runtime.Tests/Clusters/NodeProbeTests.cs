@@ -7,7 +7,7 @@ using Microsoft.AspNetCore.Hosting;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Server.Kestrel.Core;
 using Microsoft.Extensions.Logging;
-using Paxos.Operator.Api.Nodes;
+using Paxos.Deployment.Nodes;
 using Paxos.Operator.Clusters;
 using Paxos.Operator.Planning.Observing;
 

@@ -7,7 +7,7 @@ using Paxos.ControlPlane;
 using Paxos.ControlPlane.Client;
 using Paxos.ControlPlane.Faults;
 using Paxos.ControlPlane.Hosts;
-using Paxos.Operator.Api.Reading;
+using Paxos.Deployment.Reading;
 using Paxos.Operator.Clusters;
 
 namespace Paxos.Operator.Runtime.Tests.Clusters;

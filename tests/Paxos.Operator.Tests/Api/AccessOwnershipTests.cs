@@ -1,5 +1,5 @@
-using Paxos.Operator.Api.Access;
-using Paxos.Operator.Api.Resource;
+using Paxos.Deployment.Access;
+using Paxos.Deployment.Resource;
 using Paxos.Operator.Tests.Planning;
 
 namespace Paxos.Operator.Tests.Api;

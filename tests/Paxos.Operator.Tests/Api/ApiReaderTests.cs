@@ -1,6 +1,6 @@
 using System.Text.Json.Nodes;
-using Paxos.Operator.Api.Reading;
-using Paxos.Operator.Api.Resource;
+using Paxos.Deployment.Reading;
+using Paxos.Deployment.Resource;
 
 namespace Paxos.Operator.Tests.Api;
 

@@ -1,5 +1,5 @@
-using Paxos.Operator.Api.Reading;
-using Paxos.Operator.Api.Validation;
+using Paxos.Deployment.Reading;
+using Paxos.Deployment.Validation;
 
 namespace Paxos.Operator.Tests.Api;
 

@@ -1,4 +1,4 @@
-using Paxos.Operator.Api.Reading;
+using Paxos.Deployment.Reading;
 
 namespace Paxos.Operator.Tests.Api;
 

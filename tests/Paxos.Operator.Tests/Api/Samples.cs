@@ -1,5 +1,5 @@
-using Paxos.Operator.Api.Reading;
-using Paxos.Operator.Api.Resource;
+using Paxos.Deployment.Reading;
+using Paxos.Deployment.Resource;
 
 namespace Paxos.Operator.Tests.Api;
 

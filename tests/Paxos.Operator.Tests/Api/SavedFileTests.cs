@@ -1,8 +1,8 @@
 using System.Text;
 using System.Text.Json.Nodes;
-using Paxos.Operator.Api.Reading;
-using Paxos.Operator.Api.Resource;
-using Paxos.Operator.Api.Validation;
+using Paxos.Deployment.Reading;
+using Paxos.Deployment.Resource;
+using Paxos.Deployment.Validation;
 
 namespace Paxos.Operator.Tests.Api;
 

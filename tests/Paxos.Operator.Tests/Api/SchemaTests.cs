@@ -1,6 +1,7 @@
-using Paxos.Operator.Api.Resource;
 using System.Text.RegularExpressions;
-using Paxos.Operator.Api.Schema;
+using Paxos.Deployment;
+using Paxos.Deployment.Resource;
+using Paxos.Deployment.Schema;
 
 namespace Paxos.Operator.Tests.Api;
 
@@ -24,7 +25,7 @@ public sealed class SchemaTests
             case int number:
                 Assert.True(field.Accepts(number));
                 break;
-            case string or Enum or Operator.Api.Quantity:
+            case string or Enum or Quantity:
                 Assert.True(field.Accepts(field.Default.ToString()!));
                 break;
         }
@@ -57,7 +58,7 @@ public sealed class SchemaTests
     [InlineData("10Gi", "10737418240")]
     [InlineData("1T", "1000000000000")]
     public void An_amount_is_what_Kubernetes_makes_of_it(string text, string value) =>
-        Assert.Equal(decimal.Parse(value, System.Globalization.CultureInfo.InvariantCulture), Operator.Api.Quantity.Parse(text).Value);
+        Assert.Equal(decimal.Parse(value, System.Globalization.CultureInfo.InvariantCulture), Quantity.Parse(text).Value);
 
     [Theory]
     [InlineData("")]
@@ -69,5 +70,5 @@ public sealed class SchemaTests
     [InlineData("9999999999999Gi")]
     [InlineData("1Gi\n")]
     [InlineData("999999999999Ti")]
-    public void A_text_that_is_not_a_quantity_is_rejected(string text) => Assert.False(Operator.Api.Quantity.TryParse(text, out _));
+    public void A_text_that_is_not_a_quantity_is_rejected(string text) => Assert.False(Quantity.TryParse(text, out _));
 }

@@ -1,6 +1,6 @@
 using System.Text.Json.Nodes;
-using Paxos.Operator.Api.Resource;
-using Paxos.Operator.Api.Schema;
+using Paxos.Deployment.Resource;
+using Paxos.Deployment.Schema;
 
 namespace Paxos.Operator.Tests.Api;
 

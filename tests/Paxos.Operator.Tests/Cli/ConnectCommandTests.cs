@@ -1,6 +1,6 @@
 using System.Runtime.Versioning;
 using Paxos.ControlPlane.Client;
-using Paxos.Operator.Api.Certificates;
+using Paxos.Deployment.Certificates;
 using Paxos.Operator.Tests.Planning;
 
 namespace Paxos.Operator.Tests.Cli;

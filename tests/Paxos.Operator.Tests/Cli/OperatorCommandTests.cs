@@ -1,6 +1,6 @@
 using System.CommandLine;
 using System.Text.Json.Nodes;
-using Paxos.Operator.Api.Definition;
+using Paxos.Deployment.Definition;
 using Paxos.Operator.Planning.Objects;
 
 namespace Paxos.Operator.Tests.Cli;

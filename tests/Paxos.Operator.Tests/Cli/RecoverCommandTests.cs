@@ -1,5 +1,5 @@
 using Paxos.ControlPlane.Client;
-using Paxos.Operator.Api.Resource;
+using Paxos.Deployment.Resource;
 using Paxos.Operator.Tests.Planning;
 
 namespace Paxos.Operator.Tests.Cli;

@@ -1,7 +1,7 @@
 using System.Globalization;
 using System.Text.Json.Nodes;
 using Paxos.ControlPlane.Client;
-using Paxos.Operator.Api.Reading;
+using Paxos.Deployment.Reading;
 using Paxos.Operator.Tests.Planning;
 
 namespace Paxos.Operator.Tests.Cli;

@@ -9,8 +9,8 @@ using Paxos.ControlPlane;
 using Paxos.ControlPlane.Client;
 using Paxos.ControlPlane.Faults;
 using Paxos.ControlPlane.Hosts;
-using Paxos.Operator.Api.Reading;
-using Paxos.Operator.Api.Resource;
+using Paxos.Deployment.Reading;
+using Paxos.Deployment.Resource;
 using Paxos.Operator.Planning.Objects;
 using Paxos.Operator.Tests.Planning;
 

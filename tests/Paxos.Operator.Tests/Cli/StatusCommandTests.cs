@@ -3,9 +3,9 @@ using System.Text.Json.Nodes;
 using k8s.Models;
 using Microsoft.Extensions.Time.Testing;
 using Paxos.ControlPlane.Client;
-using Paxos.Operator.Api.Resource;
-using Paxos.Operator.Api.Schema;
-using Paxos.Operator.Api.Validation;
+using Paxos.Deployment.Resource;
+using Paxos.Deployment.Schema;
+using Paxos.Deployment.Validation;
 using Paxos.Operator.Planning.Reporting;
 using Paxos.Operator.Tests.Planning;
 

@@ -1,11 +1,11 @@
+using Paxos.Consensus.Reports;
+using Paxos.Deployment.Nodes;
+using Paxos.Deployment.Reading;
+using Paxos.Deployment.Resource;
 using Paxos.Node.EventLoop;
 using Paxos.Node.Settings.Memory;
-using Paxos.Operator.Api.Nodes;
-using Paxos.Operator.Api.Reading;
-using Paxos.Operator.Api.Resource;
 using Paxos.Operator.Tests.Api;
-using Paxos.Protocol;
-using Paxos.Protocol.Reports;
+using Paxos.Primitives;
 
 namespace Paxos.Operator.Tests.Contract;
 

@@ -1,12 +1,12 @@
 using System.Globalization;
+using Paxos.Consensus.Log;
+using Paxos.Deployment.Nodes;
+using Paxos.Deployment.Reading;
+using Paxos.Deployment.Resource;
+using Paxos.Deployment.Schema;
 using Paxos.Node.Settings;
-using Paxos.Operator.Api.Nodes;
-using Paxos.Operator.Api.Reading;
-using Paxos.Operator.Api.Resource;
-using Paxos.Operator.Api.Schema;
 using Paxos.Operator.Tests.Api;
-using Paxos.Protocol;
-using Paxos.Protocol.Log;
+using Paxos.Primitives;
 
 namespace Paxos.Operator.Tests.Contract;
 

@@ -2,12 +2,12 @@ using System.Net;
 using System.Text.Json.Nodes;
 using k8s.Models;
 using Paxos.Api.Yaml;
+using Paxos.Deployment.Nodes;
+using Paxos.Deployment.Reading;
+using Paxos.Deployment.Resource;
+using Paxos.Deployment.Schema;
 using Paxos.Node.Hosting;
 using Paxos.Node.Settings;
-using Paxos.Operator.Api.Nodes;
-using Paxos.Operator.Api.Reading;
-using Paxos.Operator.Api.Resource;
-using Paxos.Operator.Api.Schema;
 using Paxos.Operator.Planning.Objects;
 using Paxos.Operator.Tests.Objects;
 

@@ -1,9 +1,9 @@
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
-using Paxos.Operator.Api.Definition;
-using Paxos.Operator.Api.Reading;
-using Paxos.Operator.Api.Resource;
-using Paxos.Operator.Api.Validation;
+using Paxos.Deployment.Definition;
+using Paxos.Deployment.Reading;
+using Paxos.Deployment.Resource;
+using Paxos.Deployment.Validation;
 
 namespace Paxos.Operator.Tests.Definition;
 
@@ -75,7 +75,7 @@ public sealed class CelRuleTests
     public void Every_rule_of_the_validator_is_also_a_CEL_rule_or_has_a_reason_not_to_be()
     {
         var cited = Validators
-            .Select(type => Path.Combine(Repository.Root, "operator", "Paxos.Operator.Api", "Validation", $"{type}.cs"))
+            .Select(type => Path.Combine(Repository.Root, "operator", "Paxos.Deployment", "Validation", $"{type}.cs"))
             .Append(Path.Combine(Folder, "..", "Definition", "TransitionRules.cs"))
             .SelectMany(file => Regex.Matches(File.ReadAllText(file), "(?:AddError|AddWarning)\\(\\s*\"([a-z-]+)\""))
             .Select(match => match.Groups[1].Value)

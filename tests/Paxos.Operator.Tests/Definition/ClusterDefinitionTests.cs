@@ -1,8 +1,8 @@
 using System.Text;
 using System.Text.Json.Nodes;
-using Paxos.Operator.Api.Definition;
-using Paxos.Operator.Api.Resource;
-using Paxos.Operator.Api.Schema;
+using Paxos.Deployment.Definition;
+using Paxos.Deployment.Resource;
+using Paxos.Deployment.Schema;
 
 namespace Paxos.Operator.Tests.Definition;
 

@@ -1,8 +1,8 @@
 using System.Reflection;
 using System.Text.Json.Serialization;
 using k8s.Models;
-using Paxos.Operator.Api.Reading;
-using Paxos.Operator.Api.Schema;
+using Paxos.Deployment.Reading;
+using Paxos.Deployment.Schema;
 using Paxos.Operator.Tests.Api;
 
 namespace Paxos.Operator.Tests.Definition;

@@ -1,6 +1,6 @@
-using Paxos.Operator.Api;
-using Paxos.Operator.Api.Resource;
-using Paxos.Operator.Api.Validation;
+using Paxos.Deployment;
+using Paxos.Deployment.Resource;
+using Paxos.Deployment.Validation;
 
 namespace Paxos.Operator.Tests.Definition;
 

@@ -1,6 +1,6 @@
 using k8s.Models;
-using Paxos.Operator.Api;
-using Paxos.Operator.Api.Resource;
+using Paxos.Deployment;
+using Paxos.Deployment.Resource;
 using Paxos.Operator.Planning;
 using Paxos.Operator.Planning.Objects;
 using Paxos.Operator.Tests.Api;

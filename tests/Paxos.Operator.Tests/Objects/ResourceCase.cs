@@ -1,5 +1,5 @@
-using Paxos.Operator.Api.Nodes;
-using Paxos.Operator.Api.Resource;
+using Paxos.Deployment.Nodes;
+using Paxos.Deployment.Resource;
 using Paxos.Operator.Planning.Objects;
 
 namespace Paxos.Operator.Tests.Objects;

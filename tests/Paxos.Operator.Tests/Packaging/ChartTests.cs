@@ -1,6 +1,6 @@
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
-using Paxos.Operator.Api.Definition;
+using Paxos.Deployment.Definition;
 using Paxos.Operator.Planning.Objects;
 using YamlDotNet.RepresentationModel;
 

@@ -1,8 +1,8 @@
 using System.Net;
 using System.Text.Json.Nodes;
 using Paxos.ControlPlane.Client;
-using Paxos.Operator.Api.Reading;
-using Paxos.Operator.Api.Resource;
+using Paxos.Deployment.Reading;
+using Paxos.Deployment.Resource;
 using Xunit.Abstractions;
 
 namespace Paxos.Operator.Tests.Packaging;

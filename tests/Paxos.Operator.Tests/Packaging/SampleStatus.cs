@@ -1,6 +1,6 @@
 using Paxos.Node.Telemetry;
 using Paxos.Node.Tests.Observability.Pages;
-using Paxos.Protocol.Store;
+using Paxos.Primitives.Modes;
 
 namespace Paxos.Operator.Tests.Packaging;
 

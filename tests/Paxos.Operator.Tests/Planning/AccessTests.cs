@@ -1,7 +1,7 @@
 using System.Text.RegularExpressions;
-using Paxos.Operator.Api.Access;
-using Paxos.Operator.Api.Reading;
-using Paxos.Operator.Api.Resource;
+using Paxos.Deployment.Access;
+using Paxos.Deployment.Reading;
+using Paxos.Deployment.Resource;
 using Paxos.Operator.Planning.Actions;
 using Paxos.Operator.Planning.Issuing;
 using Paxos.Operator.Tests.Api;

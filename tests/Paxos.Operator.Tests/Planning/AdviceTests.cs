@@ -1,7 +1,7 @@
 using k8s.Models;
+using Paxos.Deployment.Nodes;
+using Paxos.Deployment.Resource;
 using Paxos.Node.Settings;
-using Paxos.Operator.Api.Nodes;
-using Paxos.Operator.Api.Resource;
 using Paxos.Operator.Planning.Actions;
 using Paxos.Operator.Planning.Reporting;
 

@@ -1,9 +1,8 @@
 using k8s.Models;
 using Paxos.Api.Status;
-using Paxos.Operator.Api.Reading;
-using Paxos.Operator.Api.Resource;
+using Paxos.Deployment.Reading;
+using Paxos.Deployment.Resource;
 using Paxos.Operator.Planning.Objects;
-using Paxos.Operator.Planning.Observing;
 
 namespace Paxos.Operator.Tests.Planning;
 

@@ -1,7 +1,7 @@
 using System.Globalization;
 using System.Text;
-using Paxos.Operator.Api.Reading;
-using Paxos.Operator.Api.Resource;
+using Paxos.Deployment.Reading;
+using Paxos.Deployment.Resource;
 using Paxos.Operator.Planning.Actions;
 
 namespace Paxos.Operator.Tests.Planning;

@@ -1,4 +1,4 @@
-using Paxos.Operator.Api.Resource;
+using Paxos.Deployment.Resource;
 using Paxos.Operator.Planning;
 using Paxos.Operator.Planning.Actions;
 

@@ -1,6 +1,6 @@
 using System.Text.Json.Nodes;
-using Paxos.Operator.Api.Certificates;
-using Paxos.Operator.Api.Resource;
+using Paxos.Deployment.Certificates;
+using Paxos.Deployment.Resource;
 using Paxos.Operator.Planning.Actions;
 using Paxos.Operator.Planning.Objects;
 using Paxos.Operator.Planning.Observing;

@@ -1,5 +1,5 @@
 using System.Reflection;
-using Paxos.Operator.Api.Resource;
+using Paxos.Deployment.Resource;
 using Paxos.Operator.Planning.Actions;
 using Paxos.Operator.Planning.Reporting;
 

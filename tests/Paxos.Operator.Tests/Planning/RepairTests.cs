@@ -1,5 +1,5 @@
 using k8s.Models;
-using Paxos.Operator.Api.Resource;
+using Paxos.Deployment.Resource;
 using Paxos.Operator.Planning;
 using Paxos.Operator.Planning.Actions;
 using Paxos.Operator.Planning.Objects;
@@ -111,7 +111,7 @@ public sealed class RepairTests
         var simulation = SimulatedClusters.Settled();
         simulation.Edit(spec => spec with
         {
-            Acceptors = spec.Acceptors with { Storage = spec.Acceptors.Storage with { Size = Paxos.Operator.Api.Quantity.Parse("20Gi") } },
+            Acceptors = spec.Acceptors with { Storage = spec.Acceptors.Storage with { Size = Paxos.Deployment.Quantity.Parse("20Gi") } },
         });
 
         Assert.Equal(3, simulation.Plan().Actions.OfType<GrowClaim>().Count());
@@ -138,7 +138,7 @@ public sealed class RepairTests
                 Storage = spec.Acceptors.Storage with
                 {
                     ReclaimPolicy = ReclaimPolicy.Retain,
-                    Size = Paxos.Operator.Api.Quantity.Parse("20Gi"),
+                    Size = Paxos.Deployment.Quantity.Parse("20Gi"),
                 },
             },
         });

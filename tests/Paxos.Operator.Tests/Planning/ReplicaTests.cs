@@ -1,10 +1,9 @@
 using Paxos.Api.Status;
-using Paxos.Operator.Api.Access;
-using Paxos.Operator.Api.Nodes;
-using Paxos.Operator.Api.Reading;
-using Paxos.Operator.Api.Resource;
+using Paxos.Deployment.Access;
+using Paxos.Deployment.Nodes;
+using Paxos.Deployment.Reading;
+using Paxos.Deployment.Resource;
 using Paxos.Operator.Planning.Actions;
-using Paxos.Operator.Planning.Observing;
 using Paxos.Operator.Tests.Api;
 
 namespace Paxos.Operator.Tests.Planning;

@@ -1,5 +1,5 @@
-using Paxos.Operator.Api.Certificates;
-using Paxos.Operator.Api.Resource;
+using Paxos.Deployment.Certificates;
+using Paxos.Deployment.Resource;
 using Paxos.Operator.Planning.Actions;
 
 namespace Paxos.Operator.Tests.Planning;

@@ -3,7 +3,6 @@ using k8s;
 using k8s.Models;
 using Paxos.ControlPlane;
 using Paxos.ControlPlane.Client;
-using Paxos.Operator.Planning;
 using Paxos.Operator.Planning.Actions;
 using Paxos.Operator.Planning.Objects;
 

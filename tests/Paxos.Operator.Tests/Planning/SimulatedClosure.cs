@@ -1,5 +1,5 @@
-using Paxos.Operator.Api.Access;
-using Paxos.Operator.Api.Nodes;
+using Paxos.Deployment.Access;
+using Paxos.Deployment.Nodes;
 
 namespace Paxos.Operator.Tests.Planning;
 

@@ -1,8 +1,7 @@
 using k8s.Models;
 using Paxos.Api.Status;
-using Paxos.Operator.Api;
-using Paxos.Operator.Api.Nodes;
-using Paxos.Operator.Planning.Observing;
+using Paxos.Deployment;
+using Paxos.Deployment.Nodes;
 
 namespace Paxos.Operator.Tests.Planning;
 

@@ -1,8 +1,8 @@
 using System.Text;
 using k8s.Models;
 using Paxos.Api.Status;
-using Paxos.Operator.Api;
-using Paxos.Operator.Api.Certificates;
+using Paxos.Deployment;
+using Paxos.Deployment.Certificates;
 using Paxos.Operator.Planning.Observing;
 
 namespace Paxos.Operator.Tests.Planning;

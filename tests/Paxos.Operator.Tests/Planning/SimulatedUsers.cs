@@ -1,5 +1,5 @@
 using System.Collections.Immutable;
-using Paxos.Operator.Api.Access;
+using Paxos.Deployment.Access;
 
 namespace Paxos.Operator.Tests.Planning;
 

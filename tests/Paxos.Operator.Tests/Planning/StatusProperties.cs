@@ -1,7 +1,7 @@
 using System.Text.RegularExpressions;
 using k8s.Models;
-using Paxos.Operator.Api.Resource;
-using Paxos.Operator.Api.Validation;
+using Paxos.Deployment.Resource;
+using Paxos.Deployment.Validation;
 using Paxos.Operator.Planning.Actions;
 using Paxos.Operator.Planning.Observing;
 using Paxos.Operator.Planning.Reporting;

@@ -1,6 +1,6 @@
 using k8s.Models;
-using Paxos.Operator.Api;
-using Paxos.Operator.Api.Resource;
+using Paxos.Deployment;
+using Paxos.Deployment.Resource;
 using Paxos.Operator.Planning.Actions;
 using Paxos.Operator.Planning.Objects;
 

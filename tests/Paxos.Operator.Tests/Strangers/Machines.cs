@@ -1,6 +1,6 @@
 using System.Net;
 using System.Text.Json.Nodes;
-using Paxos.Operator.Api.Certificates;
+using Paxos.Deployment.Certificates;
 
 namespace Paxos.Operator.Tests.Strangers;
 

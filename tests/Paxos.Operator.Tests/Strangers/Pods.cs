@@ -4,7 +4,7 @@ using k8s;
 using k8s.Models;
 using Paxos.ControlPlane;
 using Paxos.ControlPlane.Client;
-using Paxos.Operator.Api.Certificates;
+using Paxos.Deployment.Certificates;
 using Paxos.Operator.Planning.Objects;
 using Paxos.Operator.Tests.Objects;
 using Paxos.Operator.Tests.Planning;

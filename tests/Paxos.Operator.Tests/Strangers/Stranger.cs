@@ -4,7 +4,7 @@ using System.Security.Cryptography.X509Certificates;
 using System.Text;
 using Google.Protobuf.Reflection;
 using Grpc.Core;
-using Paxos.Operator.Api.Certificates;
+using Paxos.Deployment.Certificates;
 
 namespace Paxos.Operator.Tests.Strangers;
 

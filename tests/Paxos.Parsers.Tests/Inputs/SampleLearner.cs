@@ -1,7 +1,7 @@
-using Paxos.Protocol.Log;
-using Paxos.Protocol.Sessions;
-using Paxos.Protocol.Store;
-using Paxos.Protocol.Store.Codecs;
+using Paxos.Consensus.Log;
+using Paxos.Serving.Sessions;
+using Paxos.Store;
+using Paxos.Store.Codecs;
 using Paxos.Testing.Store;
 
 namespace Paxos.Parsers.Tests.Inputs;

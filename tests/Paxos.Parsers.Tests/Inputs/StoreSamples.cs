@@ -1,6 +1,7 @@
 using System.Text;
-using Paxos.Protocol.Store;
-using Paxos.Protocol.Store.Codecs;
+using Paxos.Primitives.Modes;
+using Paxos.Store;
+using Paxos.Store.Codecs;
 
 namespace Paxos.Parsers.Tests.Inputs;
 

@@ -1,8 +1,9 @@
+using Paxos.Consensus.Messages;
 using Paxos.Parsers.Tests.Inputs;
-using Paxos.Protocol;
-using Paxos.Protocol.Messages;
-using Paxos.Protocol.Store;
-using Paxos.Protocol.Store.Codecs;
+using Paxos.Primitives;
+using Paxos.Serving.Messages;
+using Paxos.Store;
+using Paxos.Store.Codecs;
 
 namespace Paxos.Parsers.Tests.Targets;
 

@@ -1,4 +1,4 @@
-using Paxos.Protocol.Encoding;
+using Paxos.Primitives.Encoding;
 
 namespace Paxos.Parsers.Tests.Targets;
 

@@ -3,8 +3,8 @@ using Paxos.Node.Network.Peers;
 using Paxos.Node.Protos;
 using Paxos.Node.Tests.Network.Peers;
 using Paxos.Parsers.Tests.Inputs;
-using Paxos.Protocol;
-using Paxos.Protocol.Messages;
+using Paxos.Primitives;
+using Paxos.Serving.Messages;
 
 namespace Paxos.Parsers.Tests.Targets;
 

@@ -1,7 +1,7 @@
 using Paxos.Parsers.Tests.Inputs;
-using Paxos.Protocol.Encoding;
-using Paxos.Protocol.Store;
-using Paxos.Protocol.Store.Codecs;
+using Paxos.Primitives.Encoding;
+using Paxos.Store;
+using Paxos.Store.Codecs;
 
 namespace Paxos.Parsers.Tests.Targets;
 

@@ -1,6 +1,6 @@
 using System.Net;
 using Paxos.Node.Tests.ClientApi.Etcd;
-using Paxos.Protocol.Messages;
+using Paxos.Serving.Messages;
 
 namespace Paxos.Parsers.Tests.Targets;
 

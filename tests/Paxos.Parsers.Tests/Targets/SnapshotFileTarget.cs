@@ -1,9 +1,8 @@
 using System.Buffers.Binary;
 using Paxos.Disk.Storage;
-using Paxos.Node.Tests.Disk;
 using Paxos.Parsers.Tests.Inputs;
-using Paxos.Protocol.Encoding;
-using Paxos.Protocol.Snapshots;
+using Paxos.Primitives.Encoding;
+using Paxos.Serving.Snapshots;
 using Paxos.Testing.Disks;
 
 namespace Paxos.Parsers.Tests.Targets;

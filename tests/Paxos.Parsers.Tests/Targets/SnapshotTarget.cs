@@ -1,6 +1,6 @@
 using Paxos.Parsers.Tests.Inputs;
-using Paxos.Protocol.Encoding;
-using Paxos.Protocol.Sessions;
+using Paxos.Primitives.Encoding;
+using Paxos.Serving.Sessions;
 
 namespace Paxos.Parsers.Tests.Targets;
 

@@ -1,7 +1,7 @@
 using System.Diagnostics;
 using Paxos.Linearizability;
 using Paxos.Linearizability.Etcd;
-using Paxos.Protocol.Store;
+using Paxos.Store;
 
 namespace Paxos.Processes.Load;
 

@@ -6,7 +6,7 @@ using Paxos.Administration.Failures;
 using Paxos.Linearizability;
 using Paxos.Linearizability.Etcd;
 using Paxos.Linearizability.Models;
-using Paxos.Protocol.Store;
+using Paxos.Store;
 
 namespace Paxos.Processes.Load;
 

@@ -1,6 +1,6 @@
 using Paxos.Linearizability.Models;
-using Paxos.Protocol;
-using Paxos.Protocol.Store;
+using Paxos.Primitives;
+using Paxos.Store;
 
 namespace Paxos.Processes.Load;
 

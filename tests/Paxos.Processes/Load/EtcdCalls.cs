@@ -3,7 +3,7 @@ using System.Globalization;
 using Google.Protobuf;
 using Grpc.Core;
 using Paxos.Api.Network;
-using Paxos.Protocol.Store;
+using Paxos.Store;
 using Wire = Paxos.Node.Protos.Etcd;
 
 namespace Paxos.Processes.Load;

@@ -1,7 +1,7 @@
 using Grpc.Core;
 using Paxos.Api.Network;
 using Paxos.Linearizability.Etcd;
-using Paxos.Protocol.Store;
+using Paxos.Store;
 using Wire = Paxos.Node.Protos.Etcd;
 
 namespace Paxos.Processes.Load;

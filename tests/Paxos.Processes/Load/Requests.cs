@@ -2,8 +2,8 @@ using System.Collections.Concurrent;
 using System.Text;
 using Paxos.Linearizability.ByRevision;
 using Paxos.Linearizability.Models;
-using Paxos.Protocol;
-using Paxos.Protocol.Store;
+using Paxos.Primitives;
+using Paxos.Store;
 using Paxos.Testing.Store;
 
 namespace Paxos.Processes.Load;

@@ -1,6 +1,6 @@
 using Paxos.Linearizability.ByRevision;
 using Paxos.Linearizability.Models;
-using Paxos.Protocol.Store;
+using Paxos.Store;
 
 namespace Paxos.Processes.Load;
 

@@ -1,8 +1,11 @@
-using Paxos.Protocol.Encoding;
-using Paxos.Protocol.Log;
-using Paxos.Protocol.Messages;
-using Paxos.Protocol.Proposing;
-using Paxos.Protocol.Sessions;
+using Paxos.Consensus.Log;
+using Paxos.Consensus.Messages;
+using Paxos.Consensus.Proposing;
+using Paxos.Primitives;
+using Paxos.Primitives.Encoding;
+using Paxos.Serving;
+using Paxos.Serving.Messages;
+using Paxos.Serving.Sessions;
 using Paxos.Testing.Store;
 
 namespace Paxos.Protocol.Tests.Encoding;

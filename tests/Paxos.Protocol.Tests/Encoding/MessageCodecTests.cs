@@ -1,9 +1,12 @@
-using Paxos.Protocol.Encoding;
-using Paxos.Protocol.Gossip;
-using Paxos.Protocol.Log;
-using Paxos.Protocol.Messages;
-using Paxos.Protocol.Sessions;
-using Paxos.Protocol.Snapshots;
+using Paxos.Consensus.Gossip;
+using Paxos.Consensus.Log;
+using Paxos.Consensus.Messages;
+using Paxos.Primitives;
+using Paxos.Primitives.Encoding;
+using Paxos.Serving.Messages;
+using Paxos.Serving.Sessions;
+using Paxos.Serving.Snapshots;
+using Paxos.Store.Views;
 using static Paxos.Testing.Roles.RoleFixture;
 
 namespace Paxos.Protocol.Tests.Encoding;
@@ -113,7 +116,7 @@ public sealed class MessageCodecTests
             .Except([
                 typeof(ClientRequest), typeof(ClientResponse), typeof(LinkLost), typeof(DiskSpaceChanged), typeof(GroupsDurable),
                 typeof(JournalReadRequest), typeof(JournalReadResponse), typeof(JournalReadFailed),
-                typeof(Protocol.Store.Views.ViewWork), typeof(Protocol.Store.Views.ViewWorkDone),
+                typeof(ViewWork), typeof(ViewWorkDone),
                 typeof(TransferLeadership), typeof(Stopping), typeof(LoadOrigin),
                 typeof(NothingToRestore), typeof(OriginLoaded), typeof(OriginNotLoaded),
                 typeof(AcceptorsRequest), typeof(AcceptorChangeRequest), typeof(ExpectationRequest), typeof(AcceptorsResponse),

@@ -1,8 +1,10 @@
-using Paxos.Protocol.Encoding;
-using Paxos.Protocol.Log;
-using Paxos.Protocol.Messages;
-using Paxos.Protocol.Snapshots;
-using Paxos.Protocol.Store.Engine;
+using Paxos.Consensus.Log;
+using Paxos.Consensus.Messages;
+using Paxos.Primitives;
+using Paxos.Primitives.Encoding;
+using Paxos.Serving.Messages;
+using Paxos.Serving.Snapshots;
+using Paxos.Store.Engine;
 using static Paxos.Testing.Roles.RoleFixture;
 
 namespace Paxos.Protocol.Tests.Encoding;

@@ -1,4 +1,5 @@
-using Paxos.Protocol.FlowControl;
+using Paxos.Primitives;
+using Paxos.Serving.FlowControl;
 
 namespace Paxos.Protocol.Tests.FlowControl;
 

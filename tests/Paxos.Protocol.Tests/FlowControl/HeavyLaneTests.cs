@@ -1,6 +1,6 @@
-using Paxos.Protocol.FlowControl;
-using Paxos.Protocol.Messages;
-using Paxos.Protocol.Scheduling;
+using Paxos.Primitives.Scheduling;
+using Paxos.Serving.FlowControl;
+using Paxos.Serving.Messages;
 
 namespace Paxos.Protocol.Tests.FlowControl;
 

@@ -1,4 +1,5 @@
-using Paxos.Protocol.FlowControl;
+using Paxos.Serving.FlowControl;
+using Paxos.Store.Capacity;
 
 namespace Paxos.Protocol.Tests.FlowControl;
 

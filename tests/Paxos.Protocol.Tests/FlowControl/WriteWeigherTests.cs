@@ -1,8 +1,9 @@
-using Paxos.Protocol.FlowControl;
-using Paxos.Protocol.Messages;
-using Paxos.Protocol.Store;
-using Paxos.Protocol.Store.Codecs;
-using Paxos.Protocol.Store.Work;
+using Paxos.Primitives;
+using Paxos.Serving.FlowControl;
+using Paxos.Serving.Messages;
+using Paxos.Store;
+using Paxos.Store.Codecs;
+using Paxos.Store.Work;
 using static Paxos.Testing.Store.StoreTexts;
 
 namespace Paxos.Protocol.Tests.FlowControl;

@@ -1,12 +1,12 @@
-using Paxos.Protocol.FlowControl;
-using Paxos.Protocol.Log;
-using Paxos.Protocol.Messages;
-using Paxos.Protocol.Sessions;
-using Paxos.Protocol.Store;
-using Paxos.Protocol.Store.Codecs;
-using Paxos.Protocol.Store.Engine;
-using Paxos.Protocol.Store.Views;
-using Paxos.Protocol.Store.Work;
+using Paxos.Consensus.Log;
+using Paxos.Serving.FlowControl;
+using Paxos.Serving.Messages;
+using Paxos.Serving.Sessions;
+using Paxos.Store;
+using Paxos.Store.Codecs;
+using Paxos.Store.Engine;
+using Paxos.Store.Views;
+using Paxos.Store.Work;
 using static Paxos.Testing.Store.StoreTexts;
 
 namespace Paxos.Protocol.Tests.FlowControl;

@@ -1,5 +1,6 @@
-using Paxos.Protocol.Gossip;
-using Paxos.Protocol.Gossip.Swim;
+using Paxos.Consensus.Gossip;
+using Paxos.Consensus.Gossip.Swim;
+using Paxos.Primitives;
 
 namespace Paxos.Protocol.Tests.Gossip;
 

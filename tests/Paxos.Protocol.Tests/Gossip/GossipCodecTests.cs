@@ -1,6 +1,7 @@
-using Paxos.Protocol.Encoding;
-using Paxos.Protocol.Gossip;
-using Paxos.Protocol.Log;
+using Paxos.Consensus.Gossip;
+using Paxos.Consensus.Log;
+using Paxos.Primitives;
+using Paxos.Primitives.Encoding;
 
 namespace Paxos.Protocol.Tests.Gossip;
 

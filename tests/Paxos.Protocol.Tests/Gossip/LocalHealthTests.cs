@@ -1,4 +1,4 @@
-using Paxos.Protocol.Gossip.Swim;
+using Paxos.Consensus.Gossip.Swim;
 
 namespace Paxos.Protocol.Tests.Gossip;
 

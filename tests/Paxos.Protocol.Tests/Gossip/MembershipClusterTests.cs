@@ -1,6 +1,7 @@
-using Paxos.Protocol.Gossip;
-using Paxos.Protocol.Gossip.Swim;
-using Paxos.Protocol.Log;
+using Paxos.Consensus.Gossip;
+using Paxos.Consensus.Gossip.Swim;
+using Paxos.Consensus.Log;
+using Paxos.Primitives;
 
 namespace Paxos.Protocol.Tests.Gossip;
 

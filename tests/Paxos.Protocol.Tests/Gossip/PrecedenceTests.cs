@@ -1,6 +1,6 @@
-using Paxos.Protocol.Gossip;
-using Paxos.Protocol.Gossip.Swim;
-using static Paxos.Protocol.Gossip.MemberState;
+using Paxos.Consensus.Gossip;
+using Paxos.Consensus.Gossip.Swim;
+using static Paxos.Consensus.Gossip.MemberState;
 
 namespace Paxos.Protocol.Tests.Gossip;
 

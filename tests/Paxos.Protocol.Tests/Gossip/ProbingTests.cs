@@ -1,5 +1,4 @@
-using Paxos.Protocol.Gossip;
-using Paxos.Protocol.Gossip.Swim;
+using Paxos.Consensus.Gossip;
 
 namespace Paxos.Protocol.Tests.Gossip;
 

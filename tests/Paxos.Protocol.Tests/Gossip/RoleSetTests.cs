@@ -1,3 +1,5 @@
+using Paxos.Primitives;
+
 namespace Paxos.Protocol.Tests.Gossip;
 
 public class RoleSetTests

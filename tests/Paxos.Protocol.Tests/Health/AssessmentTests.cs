@@ -1,11 +1,12 @@
-using Paxos.Protocol.Gossip;
-using Paxos.Protocol.Health;
-using Paxos.Protocol.Log;
-using Paxos.Protocol.Reports;
-using Paxos.Protocol.Routing;
-using Paxos.Protocol.Store;
+using Paxos.Consensus.Gossip;
+using Paxos.Consensus.Log;
+using Paxos.Consensus.Reports;
+using Paxos.Primitives;
+using Paxos.Primitives.Modes;
+using Paxos.Serving.Health;
+using Paxos.Serving.Routing;
 using Paxos.Testing.Roles;
-using static Paxos.Protocol.Routing.CallOutcome;
+using static Paxos.Serving.Routing.CallOutcome;
 
 namespace Paxos.Protocol.Tests.Health;
 

@@ -1,7 +1,9 @@
-using Paxos.Protocol.Encoding;
-using Paxos.Protocol.FlowControl;
-using Paxos.Protocol.Reports;
-using Paxos.Protocol.Store;
+using Paxos.Consensus.Reports;
+using Paxos.Consensus.Starting;
+using Paxos.Primitives;
+using Paxos.Primitives.Encoding;
+using Paxos.Primitives.Modes;
+using Paxos.Store.Capacity;
 using Paxos.Testing.Roles;
 
 namespace Paxos.Protocol.Tests.Health;
@@ -27,7 +29,7 @@ public sealed class HealthReportTests
         new() { HasAskedPartner = true },
         new() { HasRestoreSource = true },
         new() { AdmitsAnybody = true },
-        new() { StartWait = Protocol.Lifecycle.StartDecision.WaitForRescue },
+        new() { StartWait = StartDecision.WaitForRescue },
         new() { TrimCopies = 2, DiskForecastBytes = 300 << 20 },
         new() { IsLearnerBusy = true, CostlyCaller = "the user zoë" },
     ];

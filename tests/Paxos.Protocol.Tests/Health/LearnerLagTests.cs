@@ -1,6 +1,6 @@
-using Paxos.Protocol.Gossip;
-using Paxos.Protocol.Health;
-using Paxos.Protocol.Log;
+using Paxos.Consensus.Gossip;
+using Paxos.Consensus.Log;
+using Paxos.Primitives;
 
 namespace Paxos.Protocol.Tests.Health;
 

@@ -1,7 +1,9 @@
-using Paxos.Protocol.Lifecycle;
-using Paxos.Protocol.Store;
-using Paxos.Protocol.Store.Codecs;
-using Paxos.Protocol.Store.Engine;
+using Paxos.Primitives.Modes;
+using Paxos.Replication;
+using Paxos.Serving.Lifecycle;
+using Paxos.Store;
+using Paxos.Store.Codecs;
+using Paxos.Store.Engine;
 
 namespace Paxos.Protocol.Tests.Lifecycle;
 

@@ -1,6 +1,6 @@
-using Paxos.Protocol.Lifecycle;
-using Paxos.Protocol.Replicating;
-using Paxos.Protocol.Store;
+using Paxos.Consensus.Starting;
+using Paxos.Replication;
+using Paxos.Store;
 
 namespace Paxos.Protocol.Tests.Lifecycle;
 

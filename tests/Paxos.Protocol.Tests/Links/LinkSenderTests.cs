@@ -1,7 +1,9 @@
-using Paxos.Protocol.Encoding;
-using Paxos.Protocol.Links;
-using Paxos.Protocol.Log;
-using Paxos.Protocol.Messages;
+using Paxos.Consensus.Links;
+using Paxos.Consensus.Log;
+using Paxos.Consensus.Messages;
+using Paxos.Primitives;
+using Paxos.Primitives.Encoding;
+using Paxos.Serving.Messages;
 
 namespace Paxos.Protocol.Tests.Links;
 

@@ -1,4 +1,5 @@
-using Paxos.Protocol.Replicating;
+using Paxos.Primitives;
+using Paxos.Replication;
 
 namespace Paxos.Protocol.Tests.Replicating;
 

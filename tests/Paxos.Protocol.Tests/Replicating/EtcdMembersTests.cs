@@ -1,4 +1,4 @@
-using Paxos.Protocol.Replicating;
+using Paxos.Replication;
 
 namespace Paxos.Protocol.Tests.Replicating;
 

@@ -1,6 +1,6 @@
-using Paxos.Protocol.Replicating;
-using Paxos.Protocol.Store;
-using Paxos.Protocol.Store.Engine;
+using Paxos.Replication;
+using Paxos.Store;
+using Paxos.Store.Engine;
 using static Paxos.Testing.Store.StoreTexts;
 
 namespace Paxos.Protocol.Tests.Replicating;

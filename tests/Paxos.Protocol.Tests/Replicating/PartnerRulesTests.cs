@@ -1,5 +1,6 @@
-using Paxos.Protocol.Replicating;
-using Paxos.Protocol.Store;
+using Paxos.Primitives.Modes;
+using Paxos.Replication;
+using Paxos.Store;
 
 namespace Paxos.Protocol.Tests.Replicating;
 

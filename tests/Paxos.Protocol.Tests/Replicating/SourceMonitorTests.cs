@@ -1,5 +1,5 @@
-using Paxos.Protocol.Replicating;
-using Paxos.Protocol.Store;
+using Paxos.Replication;
+using Paxos.Store;
 
 namespace Paxos.Protocol.Tests.Replicating;
 

@@ -1,7 +1,6 @@
-using Paxos.Protocol.Encoding;
-using Paxos.Protocol.Gossip;
-using Paxos.Protocol.Replicating;
-using Paxos.Protocol.Store;
+using Paxos.Primitives.Modes;
+using Paxos.Replication;
+using Paxos.Store;
 
 namespace Paxos.Protocol.Tests.Replicating;
 
@@ -96,7 +95,7 @@ public sealed class SwitchRulesTests
             (call as ReadSourceMembers)?.Members = [new(1, ["shared", "one"]), new(2, ["shared", "two"])];
             if (call is CheckMembers check)
             {
-                var running = Protocol.Replicating.MemberState.Running;
+                var running = Paxos.Replication.MemberState.Running;
                 check.Result = [.. check.Urls.Select(url => new MemberFinding(url, running, url == "one" ? 1U : 2U))];
             }
         }

@@ -1,6 +1,9 @@
-using Paxos.Protocol.Log;
-using Paxos.Protocol.Messages;
-using Paxos.Protocol.Roles;
+using Paxos.Consensus.Log;
+using Paxos.Consensus.Messages;
+using Paxos.Consensus.Roles;
+using Paxos.Primitives;
+using Paxos.Serving;
+using Paxos.Testing.Roles;
 using static Paxos.Testing.Roles.RoleFixture;
 
 namespace Paxos.Protocol.Tests.Roles;

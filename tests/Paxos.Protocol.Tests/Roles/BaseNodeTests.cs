@@ -1,3 +1,5 @@
+using Paxos.Consensus.Messages;
+using Paxos.Primitives;
 using static Paxos.Testing.Roles.RoleFixture;
 
 namespace Paxos.Protocol.Tests.Roles;
@@ -9,7 +11,7 @@ public sealed class BaseNodeTests
     [Trait("Rule", "N1")]
     public void Message_for_another_role_is_a_bug()
     {
-        var misrouted = new Envelope(Leader, AcceptorNode(1), Three.ClusterId, Three.Epoch, new Messages.IdentityRequest(1));
+        var misrouted = new Envelope(Leader, AcceptorNode(1), Three.ClusterId, Three.Epoch, new IdentityRequest(1));
 
         Assert.Throws<InvariantException>(() => ActiveAcceptor(0).Receive(misrouted));
     }

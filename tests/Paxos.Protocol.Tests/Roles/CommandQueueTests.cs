@@ -1,5 +1,7 @@
-using Paxos.Protocol.Log;
-using Paxos.Protocol.Proposing;
+using Paxos.Consensus.Log;
+using Paxos.Consensus.Proposing;
+using Paxos.Primitives;
+using Paxos.Serving;
 using static Paxos.Testing.Roles.RoleFixture;
 
 namespace Paxos.Protocol.Tests.Roles;

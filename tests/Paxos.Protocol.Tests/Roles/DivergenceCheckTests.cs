@@ -1,6 +1,8 @@
-using Paxos.Protocol.Log;
-using Paxos.Protocol.Messages;
-using Paxos.Protocol.Snapshots;
+using Paxos.Consensus.Log;
+using Paxos.Consensus.Messages;
+using Paxos.Serving;
+using Paxos.Serving.Messages;
+using Paxos.Serving.Snapshots;
 using Paxos.Testing.Roles;
 using static Paxos.Testing.Roles.RoleFixture;
 

@@ -1,10 +1,12 @@
-using Paxos.Protocol.Gossip;
-using Paxos.Protocol.Log;
-using Paxos.Protocol.Messages;
-using Paxos.Protocol.Reports;
-using Paxos.Protocol.Roles;
-using Paxos.Protocol.Routing;
-using Paxos.Protocol.Timing;
+using Paxos.Consensus.Gossip;
+using Paxos.Consensus.Log;
+using Paxos.Consensus.Reports;
+using Paxos.Primitives;
+using Paxos.Primitives.Timing;
+using Paxos.Serving.Messages;
+using Paxos.Serving.Roles;
+using Paxos.Serving.Routing;
+using Paxos.Testing.Roles;
 using static Paxos.Testing.Roles.RoleFixture;
 
 namespace Paxos.Protocol.Tests.Roles;

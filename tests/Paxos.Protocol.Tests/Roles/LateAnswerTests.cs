@@ -1,6 +1,8 @@
-using Paxos.Protocol.Log;
-using Paxos.Protocol.Messages;
-using Paxos.Protocol.Store;
+using Paxos.Consensus.Log;
+using Paxos.Consensus.Messages;
+using Paxos.Serving.Messages;
+using Paxos.Store;
+using Paxos.Testing.Roles;
 using static Paxos.Testing.Roles.RoleFixture;
 
 namespace Paxos.Protocol.Tests.Roles;

@@ -1,6 +1,7 @@
-using Paxos.Protocol.Learning;
-using Paxos.Protocol.Log;
-using Paxos.Protocol.Messages;
+using Paxos.Consensus.Log;
+using Paxos.Consensus.Messages;
+using Paxos.Primitives;
+using Paxos.Serving.Learning;
 using static Paxos.Testing.Roles.RoleFixture;
 
 namespace Paxos.Protocol.Tests.Roles;

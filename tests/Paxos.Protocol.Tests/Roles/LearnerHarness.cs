@@ -1,8 +1,10 @@
-using Paxos.Protocol.Log;
-using Paxos.Protocol.Messages;
-using Paxos.Protocol.Nodes;
-using Paxos.Protocol.Roles;
-using Paxos.Protocol.Store;
+using Paxos.Consensus.Log;
+using Paxos.Consensus.Messages;
+using Paxos.Primitives;
+using Paxos.Serving;
+using Paxos.Serving.Roles;
+using Paxos.Store;
+using Paxos.Testing.Roles;
 using static Paxos.Testing.Roles.RoleFixture;
 
 namespace Paxos.Protocol.Tests.Roles;

@@ -1,12 +1,14 @@
-using Paxos.Protocol.Gossip;
-using Paxos.Protocol.Log;
-using Paxos.Protocol.Messages;
-using Paxos.Protocol.Roles;
-using Paxos.Protocol.Sessions;
-using Paxos.Protocol.Store;
-using Paxos.Protocol.Store.Codecs;
-using Paxos.Protocol.Store.Views;
-using Paxos.Protocol.Store.Work;
+using Paxos.Consensus.Gossip;
+using Paxos.Consensus.Log;
+using Paxos.Primitives;
+using Paxos.Serving.Messages;
+using Paxos.Serving.Roles;
+using Paxos.Serving.Sessions;
+using Paxos.Store;
+using Paxos.Store.Codecs;
+using Paxos.Store.Views;
+using Paxos.Store.Work;
+using Paxos.Testing.Roles;
 using static Paxos.Testing.Roles.RoleFixture;
 using static Paxos.Testing.Store.StoreTexts;
 

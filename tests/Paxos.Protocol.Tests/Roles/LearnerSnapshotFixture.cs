@@ -1,9 +1,13 @@
-using Paxos.Protocol.Log;
-using Paxos.Protocol.Messages;
-using Paxos.Protocol.Nodes;
-using Paxos.Protocol.Roles;
-using Paxos.Protocol.Snapshots;
+using Paxos.Consensus.Log;
+using Paxos.Consensus.Messages;
+using Paxos.Consensus.Nodes;
+using Paxos.Primitives;
 using Paxos.Protocol.Tests.Snapshots;
+using Paxos.Serving;
+using Paxos.Serving.Messages;
+using Paxos.Serving.Roles;
+using Paxos.Serving.Snapshots;
+using Paxos.Testing.Roles;
 using static Paxos.Testing.Roles.RoleFixture;
 
 namespace Paxos.Protocol.Tests.Roles;

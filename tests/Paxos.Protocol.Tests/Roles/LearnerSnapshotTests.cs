@@ -1,7 +1,9 @@
-using Paxos.Protocol.Log;
-using Paxos.Protocol.Messages;
-using Paxos.Protocol.Snapshots;
-using Paxos.Protocol.Store;
+using Paxos.Consensus.Log;
+using Paxos.Consensus.Messages;
+using Paxos.Primitives;
+using Paxos.Serving.Messages;
+using Paxos.Serving.Snapshots;
+using Paxos.Store;
 using Paxos.Testing.Roles;
 using Paxos.Testing.Store;
 using static Paxos.Testing.Roles.RoleFixture;

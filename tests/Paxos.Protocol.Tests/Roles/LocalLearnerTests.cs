@@ -1,6 +1,8 @@
-using Paxos.Protocol.Log;
-using Paxos.Protocol.Messages;
-using Paxos.Protocol.Roles;
+using Paxos.Consensus.Log;
+using Paxos.Primitives;
+using Paxos.Serving.Messages;
+using Paxos.Serving.Roles;
+using Paxos.Testing.Roles;
 using static Paxos.Testing.Roles.RoleFixture;
 
 namespace Paxos.Protocol.Tests.Roles;

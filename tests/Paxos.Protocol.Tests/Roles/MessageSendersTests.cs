@@ -1,6 +1,9 @@
-using Paxos.Protocol.Gossip;
-using Paxos.Protocol.Log;
-using Paxos.Protocol.Messages;
+using Paxos.Consensus.Gossip;
+using Paxos.Consensus.Log;
+using Paxos.Consensus.Messages;
+using Paxos.Primitives;
+using Paxos.Serving.Messages;
+using Paxos.Testing.Roles;
 using static Paxos.Testing.Roles.RoleFixture;
 
 namespace Paxos.Protocol.Tests.Roles;

@@ -1,6 +1,7 @@
-using Paxos.Protocol.Log;
-using Paxos.Protocol.Messages;
-using Paxos.Protocol.Store;
+using Paxos.Consensus.Log;
+using Paxos.Consensus.Messages;
+using Paxos.Primitives;
+using Paxos.Store;
 using Paxos.Testing.Roles;
 using static Paxos.Testing.Store.StoreTexts;
 

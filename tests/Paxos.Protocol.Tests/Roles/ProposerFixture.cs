@@ -1,7 +1,9 @@
-using Paxos.Protocol.Log;
-using Paxos.Protocol.Messages;
-using Paxos.Protocol.Nodes;
-using Paxos.Protocol.Roles;
+using Paxos.Consensus.Log;
+using Paxos.Consensus.Messages;
+using Paxos.Consensus.Nodes;
+using Paxos.Consensus.Roles;
+using Paxos.Primitives;
+using Paxos.Testing.Roles;
 using static Paxos.Testing.Roles.RoleFixture;
 
 namespace Paxos.Protocol.Tests.Roles;
@@ -43,7 +45,7 @@ public abstract class ProposerFixture
         return (proposer, ballot);
     }
 
-    protected PreElectionRequest Campaign(Proposer proposer)
+    private protected PreElectionRequest Campaign(Proposer proposer)
     {
         for (var step = 0; step < 20; step++)
         {
@@ -59,7 +61,7 @@ public abstract class ProposerFixture
 
     protected void Pass(Proposer proposer, long milliseconds) => proposer.Tick(new Instant(Now += milliseconds));
 
-    protected static void Grant(Proposer proposer, PreElectionRequest request, int index) =>
+    private protected static void Grant(Proposer proposer, PreElectionRequest request, int index) =>
         proposer.Receive(AcceptorNode(index), new PreElectionResponse(request.Nonce, Disks[index], true, Ballot.Zero));
 
     protected static void Confirm(Proposer proposer, Ballot ballot)

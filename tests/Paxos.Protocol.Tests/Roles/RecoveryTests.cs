@@ -1,5 +1,5 @@
-using Paxos.Protocol.Electing;
-using Paxos.Protocol.Log;
+using Paxos.Consensus.Electing;
+using Paxos.Consensus.Log;
 using static Paxos.Testing.Roles.RoleFixture;
 
 namespace Paxos.Protocol.Tests.Roles;

@@ -1,4 +1,5 @@
-using Paxos.Protocol.Log;
+using Paxos.Consensus.Log;
+using Paxos.Primitives;
 using static Paxos.Testing.Roles.RoleFixture;
 
 namespace Paxos.Protocol.Tests.Roles;

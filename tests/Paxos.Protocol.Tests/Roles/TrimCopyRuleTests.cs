@@ -1,8 +1,10 @@
-using Paxos.Protocol.Gossip;
-using Paxos.Protocol.Gossip.Swim;
-using Paxos.Protocol.Log;
-using Paxos.Protocol.Proposing;
-using Paxos.Protocol.Roles;
+using Paxos.Consensus.Gossip;
+using Paxos.Consensus.Gossip.Swim;
+using Paxos.Consensus.Log;
+using Paxos.Consensus.Proposing;
+using Paxos.Consensus.Roles;
+using Paxos.Primitives;
+using Paxos.Serving;
 using Paxos.Testing.Roles;
 using static Paxos.Testing.Roles.RoleFixture;
 

@@ -1,9 +1,11 @@
-using Paxos.Protocol.Gossip;
-using Paxos.Protocol.Log;
-using Paxos.Protocol.Messages;
-using Paxos.Protocol.Nodes;
-using Paxos.Protocol.Proposing;
-using Paxos.Protocol.Roles;
+using Paxos.Consensus.Gossip;
+using Paxos.Consensus.Log;
+using Paxos.Consensus.Messages;
+using Paxos.Consensus.Nodes;
+using Paxos.Consensus.Proposing;
+using Paxos.Consensus.Roles;
+using Paxos.Primitives;
+using Paxos.Serving;
 using Paxos.Testing.Roles;
 using static Paxos.Testing.Roles.RoleFixture;
 

@@ -1,6 +1,9 @@
-using Paxos.Protocol.Messages;
-using Paxos.Protocol.Store;
-using Paxos.Protocol.Store.Codecs;
+using Paxos.Primitives;
+using Paxos.Serving;
+using Paxos.Serving.Messages;
+using Paxos.Store;
+using Paxos.Store.Codecs;
+using Paxos.Testing.Roles;
 using static Paxos.Testing.Roles.RoleFixture;
 using static Paxos.Testing.Store.StoreTexts;
 

@@ -1,5 +1,6 @@
-using Paxos.Protocol.Learning;
-using Paxos.Protocol.Store;
+using Paxos.Primitives;
+using Paxos.Serving.Learning;
+using Paxos.Store;
 
 namespace Paxos.Protocol.Tests.Roles;
 

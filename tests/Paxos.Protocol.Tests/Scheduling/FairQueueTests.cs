@@ -1,4 +1,4 @@
-using Paxos.Protocol.Scheduling;
+using Paxos.Primitives.Scheduling;
 
 namespace Paxos.Protocol.Tests.Scheduling;
 

@@ -1,4 +1,5 @@
-using Paxos.Protocol.Scheduling;
+using Paxos.Primitives.Scheduling;
+using Paxos.Serving.FlowControl;
 
 namespace Paxos.Protocol.Tests.Scheduling;
 

@@ -1,8 +1,9 @@
-using Paxos.Protocol.Encoding;
-using Paxos.Protocol.Sessions;
-using Paxos.Protocol.Snapshots;
-using Paxos.Protocol.Store;
-using Paxos.Protocol.Store.Engine;
+using Paxos.Primitives.Encoding;
+using Paxos.Protocol.Tests.Store;
+using Paxos.Serving.Sessions;
+using Paxos.Serving.Snapshots;
+using Paxos.Store;
+using Paxos.Store.Engine;
 using static Paxos.Protocol.Tests.Snapshots.SnapshotSamples;
 using static Paxos.Protocol.Tests.Store.UserSamples;
 using static Paxos.Testing.Store.StoreTexts;

@@ -1,7 +1,7 @@
-using Paxos.Protocol.Encoding;
-using Paxos.Protocol.Log;
-using Paxos.Protocol.Snapshots;
-using Paxos.Protocol.Store;
+using Paxos.Consensus.Log;
+using Paxos.Primitives.Encoding;
+using Paxos.Serving.Snapshots;
+using Paxos.Store;
 using static Paxos.Protocol.Tests.Snapshots.SnapshotSamples;
 using static Paxos.Testing.Roles.RoleFixture;
 

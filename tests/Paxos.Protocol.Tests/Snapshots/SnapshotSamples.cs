@@ -1,6 +1,6 @@
-using Paxos.Protocol.Log;
-using Paxos.Protocol.Sessions;
-using Paxos.Protocol.Snapshots;
+using Paxos.Consensus.Log;
+using Paxos.Serving.Sessions;
+using Paxos.Serving.Snapshots;
 using Paxos.Testing.Store;
 using static Paxos.Testing.Roles.RoleFixture;
 

@@ -1,6 +1,5 @@
-using Paxos.Protocol.Encoding;
-using Paxos.Protocol.Store;
-using Paxos.Protocol.Store.Engine;
+using Paxos.Store;
+using Paxos.Store.Engine;
 using Paxos.Testing.Store;
 using static Paxos.Protocol.Tests.Store.UserSamples;
 using static Paxos.Testing.Store.StoreTexts;

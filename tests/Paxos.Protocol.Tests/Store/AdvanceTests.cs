@@ -1,5 +1,5 @@
-using Paxos.Protocol.Store;
-using Paxos.Protocol.Store.Engine;
+using Paxos.Store;
+using Paxos.Store.Engine;
 using Paxos.Testing.Store;
 using static Paxos.Testing.Store.StoreTexts;
 

@@ -1,4 +1,5 @@
-using Paxos.Protocol.Store.Values;
+using Paxos.Primitives;
+using Paxos.Store.Values;
 
 namespace Paxos.Protocol.Tests.Store;
 

@@ -1,5 +1,6 @@
-using Paxos.Protocol.Store.Tree;
-using Paxos.Protocol.Store.Versions;
+using Paxos.Primitives;
+using Paxos.Store.Tree;
+using Paxos.Store.Versions;
 using static Paxos.Testing.Store.StoreTexts;
 
 namespace Paxos.Protocol.Tests.Store;

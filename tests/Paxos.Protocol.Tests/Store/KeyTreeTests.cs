@@ -1,6 +1,7 @@
-using Paxos.Protocol.Store;
-using Paxos.Protocol.Store.Tree;
-using Paxos.Protocol.Store.Versions;
+using Paxos.Primitives;
+using Paxos.Store;
+using Paxos.Store.Tree;
+using Paxos.Store.Versions;
 using static Paxos.Testing.Store.StoreTexts;
 
 namespace Paxos.Protocol.Tests.Store;

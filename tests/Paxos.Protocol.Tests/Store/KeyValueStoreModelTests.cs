@@ -1,4 +1,5 @@
-using Paxos.Protocol.Store.Engine;
+using Paxos.Primitives;
+using Paxos.Store.Engine;
 using Paxos.Testing.Store;
 using static Paxos.Testing.Store.StoreTexts;
 

@@ -1,7 +1,7 @@
 using System.Globalization;
-using Paxos.Protocol.Encoding;
-using Paxos.Protocol.Store;
-using Paxos.Protocol.Store.Engine;
+using Paxos.Primitives.Encoding;
+using Paxos.Store;
+using Paxos.Store.Engine;
 using Paxos.Testing.Store;
 using static Paxos.Testing.Store.StoreTexts;
 

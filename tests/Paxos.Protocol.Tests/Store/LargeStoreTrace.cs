@@ -1,6 +1,7 @@
-using Paxos.Protocol.Store;
-using Paxos.Protocol.Store.Codecs;
-using Paxos.Protocol.Store.Engine;
+using Paxos.Primitives;
+using Paxos.Store;
+using Paxos.Store.Codecs;
+using Paxos.Store.Engine;
 using Paxos.Testing.Store;
 using static Paxos.Testing.Store.StoreTexts;
 

@@ -1,4 +1,4 @@
-using Paxos.Protocol.Store.Values;
+using Paxos.Store.Values;
 
 namespace Paxos.Protocol.Tests.Store;
 

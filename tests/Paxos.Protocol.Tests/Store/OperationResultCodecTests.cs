@@ -1,6 +1,6 @@
-using Paxos.Protocol.Encoding;
-using Paxos.Protocol.Store;
-using Paxos.Protocol.Store.Codecs;
+using Paxos.Primitives.Encoding;
+using Paxos.Store;
+using Paxos.Store.Codecs;
 using static Paxos.Testing.Store.StoreTexts;
 
 namespace Paxos.Protocol.Tests.Store;

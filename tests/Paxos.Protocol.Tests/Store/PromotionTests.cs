@@ -1,9 +1,10 @@
-using Paxos.Protocol.Encoding;
-using Paxos.Protocol.Replicating;
-using Paxos.Protocol.Sessions;
-using Paxos.Protocol.Store;
-using Paxos.Protocol.Store.Engine;
+using Paxos.Primitives.Encoding;
+using Paxos.Primitives.Modes;
 using Paxos.Protocol.Tests.Snapshots;
+using Paxos.Replication;
+using Paxos.Serving.Sessions;
+using Paxos.Store;
+using Paxos.Store.Engine;
 using static Paxos.Testing.Store.StoreTexts;
 
 namespace Paxos.Protocol.Tests.Store;

@@ -1,7 +1,8 @@
-using Paxos.Protocol.Snapshots;
-using Paxos.Protocol.Store;
-using Paxos.Protocol.Store.Codecs;
-using Paxos.Protocol.Store.Engine;
+using Paxos.Primitives;
+using Paxos.Serving.Snapshots;
+using Paxos.Store;
+using Paxos.Store.Codecs;
+using Paxos.Store.Engine;
 using static Paxos.Protocol.Tests.Snapshots.SnapshotSamples;
 using static Paxos.Protocol.Tests.Store.UserSamples;
 using static Paxos.Testing.Store.StoreTexts;

@@ -1,9 +1,10 @@
-using Paxos.Protocol.Encoding;
-using Paxos.Protocol.Lifecycle;
-using Paxos.Protocol.Log;
-using Paxos.Protocol.Store;
-using Paxos.Protocol.Store.Codecs;
-using Paxos.Protocol.Store.Formats;
+using Paxos.Consensus.Log;
+using Paxos.Primitives.Encoding;
+using Paxos.Primitives.Modes;
+using Paxos.Replication;
+using Paxos.Store;
+using Paxos.Store.Codecs;
+using Paxos.Store.Formats;
 
 namespace Paxos.Protocol.Tests.Store;
 

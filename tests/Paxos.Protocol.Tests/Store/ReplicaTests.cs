@@ -1,8 +1,9 @@
-using Paxos.Protocol.Sessions;
-using Paxos.Protocol.Snapshots;
-using Paxos.Protocol.Store;
-using Paxos.Protocol.Store.Engine;
+using Paxos.Primitives.Modes;
 using Paxos.Protocol.Tests.Snapshots;
+using Paxos.Serving.Sessions;
+using Paxos.Serving.Snapshots;
+using Paxos.Store;
+using Paxos.Store.Engine;
 using static Paxos.Testing.Store.StoreTexts;
 
 namespace Paxos.Protocol.Tests.Store;

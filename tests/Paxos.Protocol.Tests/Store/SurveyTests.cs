@@ -1,7 +1,8 @@
-using Paxos.Protocol.Store;
-using Paxos.Protocol.Store.Codecs;
-using Paxos.Protocol.Store.Engine;
-using Paxos.Protocol.Store.Views;
+using Paxos.Primitives;
+using Paxos.Store;
+using Paxos.Store.Codecs;
+using Paxos.Store.Engine;
+using Paxos.Store.Views;
 using static Paxos.Protocol.Tests.Store.UserSamples;
 using static Paxos.Testing.Store.StoreTexts;
 

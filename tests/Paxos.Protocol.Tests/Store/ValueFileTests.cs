@@ -1,10 +1,11 @@
-using Paxos.Protocol.Log;
-using Paxos.Protocol.Snapshots;
-using Paxos.Protocol.Store;
-using Paxos.Protocol.Store.Codecs;
-using Paxos.Protocol.Store.Engine;
-using Paxos.Protocol.Store.Values;
-using Paxos.Protocol.Store.Views;
+using Paxos.Consensus.Log;
+using Paxos.Primitives;
+using Paxos.Serving.Snapshots;
+using Paxos.Store;
+using Paxos.Store.Codecs;
+using Paxos.Store.Engine;
+using Paxos.Store.Values;
+using Paxos.Store.Views;
 
 namespace Paxos.Protocol.Tests.Store;
 

@@ -1,5 +1,6 @@
-using Paxos.Protocol.Store.Values;
-using Paxos.Protocol.Store.Versions;
+using Paxos.Primitives;
+using Paxos.Store.Values;
+using Paxos.Store.Versions;
 
 namespace Paxos.Protocol.Tests.Store;
 

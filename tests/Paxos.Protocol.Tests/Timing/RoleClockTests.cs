@@ -1,4 +1,5 @@
-using Paxos.Protocol.Timing;
+using Paxos.Primitives;
+using Paxos.Primitives.Timing;
 
 namespace Paxos.Protocol.Tests.Timing;
 

@@ -1,5 +1,6 @@
-using Paxos.Protocol.Store;
-using Paxos.Protocol.Watching;
+using Paxos.Primitives;
+using Paxos.Serving.Watching;
+using Paxos.Store;
 using static Paxos.Testing.Store.StoreTexts;
 
 namespace Paxos.Protocol.Tests.Watching;

@@ -1,8 +1,8 @@
 using System.Runtime.InteropServices;
 using System.Security.Cryptography;
-using Paxos.Protocol.Store;
-using Paxos.Protocol.Store.Codecs;
-using Paxos.Protocol.Watching;
+using Paxos.Serving.Watching;
+using Paxos.Store;
+using Paxos.Store.Codecs;
 
 namespace Paxos.Protocol.Tests.Watching;
 

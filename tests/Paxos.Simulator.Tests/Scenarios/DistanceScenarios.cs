@@ -1,6 +1,6 @@
-using Paxos.Protocol;
-using Paxos.Protocol.Messages;
-using Paxos.Protocol.Roles;
+using Paxos.Consensus.Messages;
+using Paxos.Consensus.Roles;
+using Paxos.Primitives;
 
 namespace Paxos.Simulator.Tests.Scenarios;
 

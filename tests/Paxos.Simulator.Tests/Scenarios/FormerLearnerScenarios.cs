@@ -1,5 +1,5 @@
-using Paxos.Protocol.Lifecycle;
-using Paxos.Protocol.Roles;
+using Paxos.Consensus.Roles;
+using Paxos.Consensus.Starting;
 
 namespace Paxos.Simulator.Tests.Scenarios;
 

@@ -1,6 +1,7 @@
-using Paxos.Protocol;
-using Paxos.Protocol.Roles;
-using Paxos.Protocol.Store;
+using Paxos.Primitives;
+using Paxos.Serving;
+using Paxos.Serving.Roles;
+using Paxos.Store;
 using Paxos.Testing.Store;
 
 namespace Paxos.Simulator.Tests.Scenarios;

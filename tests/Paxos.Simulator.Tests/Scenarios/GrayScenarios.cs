@@ -1,6 +1,7 @@
-using Paxos.Protocol;
-using Paxos.Protocol.Messages;
-using Paxos.Protocol.Roles;
+using Paxos.Consensus.Log;
+using Paxos.Consensus.Messages;
+using Paxos.Primitives;
+using Paxos.Serving.Roles;
 
 namespace Paxos.Simulator.Tests.Scenarios;
 
@@ -182,7 +183,7 @@ public sealed class GrayScenarios : IDisposable
         var first = cluster.Sent.Count;
         var write = cluster.Write($"value{first}", client);
         cluster.RunUntil(() => cluster.IsDone(write), $"{client} has written");
-        var submits = cluster.Sent.Skip(first).Where(envelope => envelope.Message is Submit { Commands: [Protocol.Log.Execute] });
+        var submits = cluster.Sent.Skip(first).Where(envelope => envelope.Message is Submit { Commands: [Execute] });
         return [.. submits.Select(envelope => (envelope.From.Name, envelope.To.Name))];
     }
 }

@@ -1,6 +1,7 @@
-using Paxos.Protocol;
-using Paxos.Protocol.Messages;
-using Paxos.Protocol.Roles;
+using Paxos.Consensus.Messages;
+using Paxos.Consensus.Roles;
+using Paxos.Primitives;
+using Paxos.Serving.Roles;
 
 namespace Paxos.Simulator.Tests.Scenarios;
 

@@ -1,9 +1,10 @@
-using Paxos.Protocol;
-using Paxos.Protocol.Log;
-using Paxos.Protocol.Messages;
-using Paxos.Protocol.Roles;
-using Paxos.Protocol.Store;
-using Paxos.Protocol.Store.Engine;
+using Paxos.Consensus.Log;
+using Paxos.Consensus.Messages;
+using Paxos.Primitives;
+using Paxos.Serving.Messages;
+using Paxos.Serving.Roles;
+using Paxos.Store;
+using Paxos.Store.Engine;
 using Paxos.Testing.Store;
 
 namespace Paxos.Simulator.Tests.Scenarios;

@@ -1,10 +1,11 @@
-using Paxos.Protocol;
-using Paxos.Protocol.Encoding;
-using Paxos.Protocol.Messages;
-using Paxos.Protocol.Nodes;
-using Paxos.Protocol.Roles;
-using Paxos.Protocol.Store;
-using Paxos.Protocol.Store.Codecs;
+using Paxos.Consensus.Nodes;
+using Paxos.Consensus.Roles;
+using Paxos.Primitives;
+using Paxos.Primitives.Encoding;
+using Paxos.Serving;
+using Paxos.Serving.Messages;
+using Paxos.Store;
+using Paxos.Store.Codecs;
 using Paxos.Testing.Roles;
 
 namespace Paxos.Simulator.Tests.Scenarios;

@@ -1,9 +1,10 @@
-using Paxos.Protocol;
-using Paxos.Protocol.Messages;
-using Paxos.Protocol.Roles;
-using Paxos.Protocol.Store;
-using Paxos.Protocol.Store.Codecs;
-using Paxos.Protocol.Store.Work;
+using Paxos.Consensus.Messages;
+using Paxos.Primitives;
+using Paxos.Serving.Messages;
+using Paxos.Serving.Roles;
+using Paxos.Store;
+using Paxos.Store.Codecs;
+using Paxos.Store.Work;
 using Paxos.Testing.Roles;
 using static Paxos.Testing.Store.StoreTexts;
 

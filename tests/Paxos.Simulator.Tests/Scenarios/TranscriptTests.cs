@@ -1,8 +1,9 @@
 using System.Text;
-using Paxos.Protocol;
-using Paxos.Protocol.Gossip;
-using Paxos.Protocol.Messages;
-using Paxos.Protocol.Roles;
+using Paxos.Consensus.Gossip;
+using Paxos.Consensus.Messages;
+using Paxos.Primitives;
+using Paxos.Serving.Messages;
+using Paxos.Serving.Roles;
 
 namespace Paxos.Simulator.Tests.Scenarios;
 

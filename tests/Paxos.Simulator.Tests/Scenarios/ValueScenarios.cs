@@ -1,9 +1,11 @@
-using Paxos.Protocol;
-using Paxos.Protocol.Gossip;
-using Paxos.Protocol.Log;
-using Paxos.Protocol.Messages;
-using Paxos.Protocol.Roles;
-using Paxos.Protocol.Store;
+using Paxos.Consensus.Gossip;
+using Paxos.Consensus.Log;
+using Paxos.Consensus.Roles;
+using Paxos.Primitives;
+using Paxos.Serving;
+using Paxos.Serving.Messages;
+using Paxos.Serving.Roles;
+using Paxos.Store;
 using Paxos.Testing.Store;
 
 namespace Paxos.Simulator.Tests.Scenarios;

@@ -1,6 +1,6 @@
-using Paxos.Protocol.Encoding;
-using Paxos.Protocol.Gossip;
-using Paxos.Protocol.Reports;
+using Paxos.Consensus.Gossip;
+using Paxos.Consensus.Reports;
+using Paxos.Primitives.Encoding;
 using Paxos.Simulator.Health;
 
 namespace Paxos.Simulator.Tests.Scenarios;

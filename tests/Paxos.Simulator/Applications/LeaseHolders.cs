@@ -1,7 +1,7 @@
-using Paxos.Protocol;
-using Paxos.Protocol.Messages;
-using Paxos.Protocol.Store;
+using Paxos.Primitives;
+using Paxos.Serving.Messages;
 using Paxos.Simulator.Checkers;
+using Paxos.Store;
 
 namespace Paxos.Simulator.Applications;
 

@@ -1,5 +1,5 @@
-using Paxos.Protocol;
-using Paxos.Protocol.Store;
+using Paxos.Primitives;
+using Paxos.Store;
 
 namespace Paxos.Simulator.Applications;
 

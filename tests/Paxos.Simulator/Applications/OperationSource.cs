@@ -1,8 +1,8 @@
 using System.Globalization;
 using System.Text;
-using Paxos.Protocol;
-using Paxos.Protocol.Messages;
-using Paxos.Protocol.Store;
+using Paxos.Primitives;
+using Paxos.Serving.Messages;
+using Paxos.Store;
 
 namespace Paxos.Simulator.Applications;
 

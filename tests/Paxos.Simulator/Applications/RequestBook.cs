@@ -1,10 +1,10 @@
-using Paxos.Protocol;
-using Paxos.Protocol.Encoding;
-using Paxos.Protocol.FlowControl;
-using Paxos.Protocol.Messages;
-using Paxos.Protocol.Store;
-using Paxos.Protocol.Store.Codecs;
+using Paxos.Primitives;
+using Paxos.Primitives.Encoding;
+using Paxos.Serving.FlowControl;
+using Paxos.Serving.Messages;
 using Paxos.Simulator.History;
+using Paxos.Store;
+using Paxos.Store.Codecs;
 
 namespace Paxos.Simulator.Applications;
 

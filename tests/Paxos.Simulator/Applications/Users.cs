@@ -1,9 +1,9 @@
 using System.Text;
-using Paxos.Protocol;
-using Paxos.Protocol.Messages;
-using Paxos.Protocol.Store;
+using Paxos.Primitives;
+using Paxos.Serving.Messages;
 using Paxos.Simulator.Faults;
 using Paxos.Simulator.History;
+using Paxos.Store;
 
 namespace Paxos.Simulator.Applications;
 

@@ -1,6 +1,6 @@
-using Paxos.Protocol.Encoding;
-using Paxos.Protocol.Store;
-using Paxos.Protocol.Store.Views;
+using Paxos.Primitives.Encoding;
+using Paxos.Store;
+using Paxos.Store.Views;
 
 namespace Paxos.Simulator.Applications;
 

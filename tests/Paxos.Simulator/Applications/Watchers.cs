@@ -1,10 +1,10 @@
 using System.Text;
-using Paxos.Protocol;
-using Paxos.Protocol.Messages;
-using Paxos.Protocol.Store;
-using Paxos.Protocol.Store.Engine;
+using Paxos.Primitives;
+using Paxos.Serving.Messages;
 using Paxos.Simulator.Faults;
 using Paxos.Simulator.History;
+using Paxos.Store;
+using Paxos.Store.Engine;
 
 namespace Paxos.Simulator.Applications;
 

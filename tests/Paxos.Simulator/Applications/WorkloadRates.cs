@@ -1,4 +1,4 @@
-using Paxos.Protocol;
+using Paxos.Primitives;
 using Paxos.Simulator.Features;
 
 namespace Paxos.Simulator.Applications;

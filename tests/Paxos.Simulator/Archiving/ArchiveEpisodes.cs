@@ -1,8 +1,8 @@
 using Paxos.Backup.Format;
 using Paxos.Backup.Reading;
-using Paxos.Protocol;
-using Paxos.Protocol.Log;
-using Paxos.Protocol.Store.Engine;
+using Paxos.Consensus.Log;
+using Paxos.Primitives;
+using Paxos.Store.Engine;
 
 namespace Paxos.Simulator.Archiving;
 

@@ -1,6 +1,6 @@
 using Paxos.Backup.Reading;
 using Paxos.Backup.Writing;
-using Paxos.Protocol;
+using Paxos.Primitives;
 using Paxos.Simulator.Running;
 
 namespace Paxos.Simulator.Archiving;

@@ -1,6 +1,6 @@
 using Paxos.Backup.Format;
 using Paxos.Backup.Writing;
-using Paxos.Protocol;
+using Paxos.Primitives;
 
 namespace Paxos.Simulator.Archiving;
 

@@ -1,11 +1,12 @@
-using Paxos.Protocol;
-using Paxos.Protocol.Log;
-using Paxos.Protocol.Sessions;
-using Paxos.Protocol.Snapshots;
-using Paxos.Protocol.Store;
-using Paxos.Protocol.Store.Codecs;
-using Paxos.Protocol.Store.Engine;
-using Paxos.Protocol.Timing;
+using Paxos.Consensus.Log;
+using Paxos.Primitives;
+using Paxos.Primitives.Timing;
+using Paxos.Serving;
+using Paxos.Serving.Sessions;
+using Paxos.Serving.Snapshots;
+using Paxos.Store;
+using Paxos.Store.Codecs;
+using Paxos.Store.Engine;
 using Paxos.Testing.Store;
 
 namespace Paxos.Simulator.Archiving;

@@ -1,10 +1,10 @@
 using Paxos.Backup.Reading;
 using Paxos.Backup.Storage;
 using Paxos.Backup.Writing;
-using Paxos.Protocol;
-using Paxos.Protocol.Learning;
-using Paxos.Protocol.Log;
-using Paxos.Protocol.Snapshots;
+using Paxos.Consensus.Log;
+using Paxos.Primitives;
+using Paxos.Serving.Learning;
+using Paxos.Serving.Snapshots;
 using Paxos.Testing.Disks;
 
 namespace Paxos.Simulator.Archiving;

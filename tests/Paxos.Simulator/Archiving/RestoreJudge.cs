@@ -2,7 +2,7 @@ using Paxos.Backup.Format;
 using Paxos.Backup.Reading;
 using Paxos.Backup.Storage;
 using Paxos.Backup.Writing;
-using Paxos.Protocol.Snapshots;
+using Paxos.Serving.Snapshots;
 using Paxos.Testing.Store;
 
 namespace Paxos.Simulator.Archiving;

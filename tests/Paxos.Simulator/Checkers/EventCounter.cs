@@ -1,5 +1,6 @@
-using Paxos.Protocol;
-using Paxos.Protocol.Messages;
+using Paxos.Consensus.Messages;
+using Paxos.Primitives;
+using Paxos.Serving.Messages;
 
 namespace Paxos.Simulator.Checkers;
 

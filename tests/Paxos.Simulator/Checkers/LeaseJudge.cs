@@ -1,6 +1,6 @@
-using Paxos.Protocol.Log;
-using Paxos.Protocol.Roles;
-using Paxos.Protocol.Store;
+using Paxos.Consensus.Log;
+using Paxos.Serving.Roles;
+using Paxos.Store;
 
 namespace Paxos.Simulator.Checkers;
 

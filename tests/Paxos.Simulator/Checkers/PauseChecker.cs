@@ -1,5 +1,5 @@
-using Paxos.Protocol.Log;
-using Paxos.Protocol.Roles;
+using Paxos.Consensus.Log;
+using Paxos.Serving.Roles;
 
 namespace Paxos.Simulator.Checkers;
 

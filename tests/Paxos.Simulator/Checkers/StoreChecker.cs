@@ -1,8 +1,8 @@
-using Paxos.Protocol;
-using Paxos.Protocol.Log;
-using Paxos.Protocol.Roles;
-using Paxos.Protocol.Store;
-using Paxos.Protocol.Store.Engine;
+using Paxos.Consensus.Log;
+using Paxos.Primitives;
+using Paxos.Serving.Roles;
+using Paxos.Store;
+using Paxos.Store.Engine;
 using Paxos.Testing.Store;
 
 namespace Paxos.Simulator.Checkers;

@@ -1,5 +1,5 @@
-using Paxos.Protocol.Roles;
-using Paxos.Protocol.Store.Work;
+using Paxos.Serving.Roles;
+using Paxos.Store.Work;
 
 namespace Paxos.Simulator.Checkers;
 

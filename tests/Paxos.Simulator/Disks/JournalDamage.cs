@@ -1,5 +1,5 @@
 using Paxos.Disk;
-using Paxos.Protocol;
+using Paxos.Primitives;
 using Paxos.Testing.Disks;
 
 namespace Paxos.Simulator.Disks;

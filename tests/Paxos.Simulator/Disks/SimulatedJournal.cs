@@ -1,8 +1,8 @@
+using Paxos.Consensus.Messages;
 using Paxos.Disk;
 using Paxos.Disk.Journals;
 using Paxos.Disk.Storage;
-using Paxos.Protocol;
-using Paxos.Protocol.Messages;
+using Paxos.Primitives;
 using Paxos.Testing.Disks;
 
 namespace Paxos.Simulator.Disks;
@@ -199,7 +199,7 @@ internal sealed class SimulatedJournal
     private void ReportSpace()
     {
         var isFull = storage.Journal.SpaceError is not null;
-        if (isFull != isReportedFull && owner.Role.Role == Paxos.Protocol.Role.Acceptor)
+        if (isFull != isReportedFull && owner.Role.Role == Paxos.Primitives.Role.Acceptor)
         {
             isReportedFull = isFull;
             world.Find(owner.Role.Name)!.Tell(owner.Role.Role, new DiskSpaceChanged(!isFull));

@@ -1,7 +1,7 @@
+using Paxos.Consensus.Messages;
 using Paxos.Disk;
 using Paxos.Disk.Journals;
 using Paxos.Disk.Segments;
-using Paxos.Protocol.Messages;
 using Paxos.Testing.Disks;
 
 namespace Paxos.Simulator.Disks;

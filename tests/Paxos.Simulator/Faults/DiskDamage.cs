@@ -1,5 +1,5 @@
-using Paxos.Protocol;
-using Paxos.Protocol.Log;
+using Paxos.Consensus.Log;
+using Paxos.Primitives;
 using Paxos.Simulator.Checkers;
 using Paxos.Simulator.Disks;
 using Paxos.Testing.Disks;

@@ -1,5 +1,5 @@
 using System.Reflection;
-using Paxos.Protocol;
+using Paxos.Primitives;
 
 namespace Paxos.Simulator.Faults;
 

@@ -1,5 +1,5 @@
-using Paxos.Protocol;
-using Paxos.Protocol.Roles;
+using Paxos.Consensus.Roles;
+using Paxos.Primitives;
 
 namespace Paxos.Simulator.Faults;
 

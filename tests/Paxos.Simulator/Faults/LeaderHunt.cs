@@ -1,6 +1,6 @@
-using Paxos.Protocol;
-using Paxos.Protocol.Log;
-using Paxos.Protocol.Roles;
+using Paxos.Consensus.Log;
+using Paxos.Consensus.Roles;
+using Paxos.Primitives;
 
 namespace Paxos.Simulator.Faults;
 

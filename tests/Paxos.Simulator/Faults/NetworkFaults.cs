@@ -1,4 +1,4 @@
-using Paxos.Protocol;
+using Paxos.Primitives;
 
 namespace Paxos.Simulator.Faults;
 

@@ -1,6 +1,6 @@
-using Paxos.Protocol;
-using Paxos.Protocol.Encoding;
-using Paxos.Protocol.Roles;
+using Paxos.Primitives;
+using Paxos.Primitives.Encoding;
+using Paxos.Serving.Roles;
 
 namespace Paxos.Simulator.Faults;
 

@@ -1,7 +1,7 @@
-using Paxos.Protocol;
-using Paxos.Protocol.Roles;
-using Paxos.Protocol.Store;
-using Paxos.Protocol.Store.Values;
+using Paxos.Primitives;
+using Paxos.Serving.Roles;
+using Paxos.Store;
+using Paxos.Store.Values;
 
 namespace Paxos.Simulator.Faults;
 

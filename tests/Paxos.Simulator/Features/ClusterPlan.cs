@@ -1,4 +1,5 @@
-using Paxos.Protocol;
+using Paxos.Primitives;
+using Paxos.Serving;
 using Paxos.Simulator.Faults;
 
 namespace Paxos.Simulator.Features;

@@ -1,5 +1,5 @@
-using Paxos.Protocol.Store;
-using Paxos.Protocol.Store.Work;
+using Paxos.Store;
+using Paxos.Store.Work;
 
 namespace Paxos.Simulator.Flow;
 

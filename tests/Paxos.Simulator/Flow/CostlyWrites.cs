@@ -1,5 +1,5 @@
-using Paxos.Protocol.FlowControl;
-using Paxos.Protocol.Store;
+using Paxos.Serving.FlowControl;
+using Paxos.Store;
 
 namespace Paxos.Simulator.Flow;
 

@@ -1,5 +1,5 @@
-using Paxos.Protocol.FlowControl;
-using Paxos.Protocol.Messages;
+using Paxos.Serving.FlowControl;
+using Paxos.Serving.Messages;
 
 namespace Paxos.Simulator.Flow;
 

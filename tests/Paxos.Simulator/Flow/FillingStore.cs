@@ -1,5 +1,6 @@
-using Paxos.Protocol;
-using Paxos.Protocol.FlowControl;
+using Paxos.Primitives;
+using Paxos.Serving.FlowControl;
+using Paxos.Store.Capacity;
 
 namespace Paxos.Simulator.Flow;
 

@@ -1,5 +1,5 @@
-using Paxos.Protocol.FlowControl;
-using Paxos.Protocol.Scheduling;
+using Paxos.Primitives.Scheduling;
+using Paxos.Serving.FlowControl;
 
 namespace Paxos.Simulator.Flow;
 

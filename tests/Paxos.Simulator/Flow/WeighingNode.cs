@@ -1,11 +1,11 @@
-using Paxos.Protocol;
-using Paxos.Protocol.FlowControl;
-using Paxos.Protocol.Messages;
-using Paxos.Protocol.Scheduling;
-using Paxos.Protocol.Store;
-using Paxos.Protocol.Store.Codecs;
-using Paxos.Protocol.Store.Engine;
-using Paxos.Protocol.Store.Work;
+using Paxos.Primitives;
+using Paxos.Primitives.Scheduling;
+using Paxos.Serving.FlowControl;
+using Paxos.Serving.Messages;
+using Paxos.Store;
+using Paxos.Store.Codecs;
+using Paxos.Store.Engine;
+using Paxos.Store.Work;
 
 namespace Paxos.Simulator.Flow;
 

@@ -1,9 +1,9 @@
 using System.Text.RegularExpressions;
-using Paxos.Protocol;
-using Paxos.Protocol.Health;
-using Paxos.Protocol.Messages;
-using Paxos.Protocol.Store;
+using Paxos.Primitives;
+using Paxos.Serving.Health;
+using Paxos.Serving.Messages;
 using Paxos.Simulator.Applications;
+using Paxos.Store;
 
 namespace Paxos.Simulator.Health;
 

@@ -1,6 +1,6 @@
-using Paxos.Protocol;
-using Paxos.Protocol.Health;
-using Paxos.Protocol.Roles;
+using Paxos.Primitives;
+using Paxos.Serving.Health;
+using Paxos.Serving.Roles;
 
 namespace Paxos.Simulator.Health;
 

@@ -1,6 +1,7 @@
-using Paxos.Protocol;
-using Paxos.Protocol.Health;
-using Paxos.Protocol.Messages;
+using Paxos.Consensus.Messages;
+using Paxos.Primitives;
+using Paxos.Serving.Health;
+using Paxos.Serving.Messages;
 using Paxos.Simulator.Applications;
 using Paxos.Simulator.Features;
 using Paxos.Simulator.Running;

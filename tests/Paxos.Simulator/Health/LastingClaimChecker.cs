@@ -1,5 +1,5 @@
-using Paxos.Protocol.Health;
-using Paxos.Protocol.Store;
+using Paxos.Serving.Health;
+using Paxos.Store;
 
 namespace Paxos.Simulator.Health;
 

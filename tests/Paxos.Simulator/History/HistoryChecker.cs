@@ -1,8 +1,8 @@
 using System.Text;
+using Paxos.Consensus.Log;
 using Paxos.Linearizability;
 using Paxos.Linearizability.ByRevision;
 using Paxos.Linearizability.Models;
-using Paxos.Protocol.Log;
 
 namespace Paxos.Simulator.History;
 

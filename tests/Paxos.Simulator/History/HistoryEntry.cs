@@ -1,6 +1,6 @@
 using Paxos.Linearizability.Models;
-using Paxos.Protocol.Messages;
-using Paxos.Protocol.Store;
+using Paxos.Serving.Messages;
+using Paxos.Store;
 
 namespace Paxos.Simulator.History;
 

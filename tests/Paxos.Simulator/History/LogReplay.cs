@@ -1,8 +1,8 @@
-using Paxos.Protocol.Log;
-using Paxos.Protocol.Sessions;
-using Paxos.Protocol.Store;
-using Paxos.Protocol.Store.Codecs;
+using Paxos.Consensus.Log;
+using Paxos.Serving.Sessions;
 using Paxos.Simulator.Checkers;
+using Paxos.Store;
+using Paxos.Store.Codecs;
 using Paxos.Testing.Store;
 
 namespace Paxos.Simulator.History;

@@ -1,6 +1,6 @@
 using System.Collections.Immutable;
 using System.Diagnostics;
-using Paxos.Protocol.Store;
+using Paxos.Store;
 using static Paxos.Testing.Store.ModelStore;
 
 namespace Paxos.Simulator.History;

@@ -1,4 +1,4 @@
-using Paxos.Protocol.Store;
+using Paxos.Store;
 using Paxos.Testing.Store;
 using static Paxos.Testing.Store.ModelStore;
 

@@ -1,7 +1,7 @@
 using Paxos.Linearizability;
-using Paxos.Protocol.Messages;
-using Paxos.Protocol.Roles;
-using Paxos.Protocol.Store;
+using Paxos.Serving.Messages;
+using Paxos.Serving.Roles;
+using Paxos.Store;
 using Paxos.Testing.Store;
 using static Paxos.Testing.Store.ModelStore;
 

@@ -1,6 +1,6 @@
 using Paxos.Linearizability;
-using Paxos.Protocol.Messages;
-using Paxos.Protocol.Store;
+using Paxos.Serving.Messages;
+using Paxos.Store;
 using Paxos.Testing.Store;
 using static Paxos.Testing.Store.ModelStore;
 

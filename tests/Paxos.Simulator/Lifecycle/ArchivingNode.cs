@@ -1,8 +1,8 @@
 using Paxos.Backup.Format;
 using Paxos.Backup.Storage;
 using Paxos.Backup.Writing;
-using Paxos.Protocol;
-using Paxos.Protocol.Roles;
+using Paxos.Primitives;
+using Paxos.Serving.Roles;
 
 namespace Paxos.Simulator.Lifecycle;
 

@@ -1,13 +1,12 @@
-using Paxos.Protocol;
-using Paxos.Protocol.Gossip;
-using Paxos.Protocol.Health;
-using Paxos.Protocol.Messages;
-using Paxos.Protocol.Replicating;
-using Paxos.Protocol.Roles;
-using Paxos.Protocol.Store;
-using Paxos.Protocol.Store.Engine;
-using Paxos.Simulator.Faults;
+using Paxos.Primitives;
+using Paxos.Primitives.Modes;
+using Paxos.Replication;
+using Paxos.Serving.Health;
+using Paxos.Serving.Messages;
+using Paxos.Serving.Roles;
 using Paxos.Simulator.Lifecycle.Owning;
+using Paxos.Store;
+using Paxos.Store.Engine;
 
 namespace Paxos.Simulator.Lifecycle;
 

@@ -3,17 +3,19 @@ using Paxos.Backup.Origins;
 using Paxos.Backup.Reading;
 using Paxos.Backup.Storage;
 using Paxos.Backup.Writing;
-using Paxos.Protocol;
-using Paxos.Protocol.Health;
-using Paxos.Protocol.Lifecycle;
-using Paxos.Protocol.Log;
-using Paxos.Protocol.Messages;
-using Paxos.Protocol.Store;
-using Paxos.Protocol.Store.Engine;
+using Paxos.Consensus.Log;
+using Paxos.Consensus.Starting;
+using Paxos.Primitives;
+using Paxos.Primitives.Modes;
+using Paxos.Serving.Health;
+using Paxos.Serving.Messages;
+using Paxos.Serving.Roles;
 using Paxos.Simulator.Applications;
 using Paxos.Simulator.Features;
 using Paxos.Simulator.Health;
 using Paxos.Simulator.Lifecycle.Owning;
+using Paxos.Store;
+using Paxos.Store.Engine;
 using Paxos.Testing.Disks;
 
 namespace Paxos.Simulator.Lifecycle;
@@ -225,7 +227,7 @@ internal sealed class ClusterSite : Site
             Mode = mode,
             Report = new()
             {
-                RestoreMode = (process.NodeOf(Role.Learner) as Protocol.Roles.Learner)?.RestoreMode,
+                RestoreMode = (process.NodeOf(Role.Learner) as Learner)?.RestoreMode,
                 Replication = mode is { } known && (isReplica || !replication!.IsHealthy) ? (known, replication!.Condition) : null,
                 HasRestoreSource = process.Plan.Has(Role.Learner) && Manifest.Restore is not null,
                 HasAskedPartner = client?.Feeder.IsAskingPartner == false,

@@ -1,9 +1,9 @@
 using System.IO.Hashing;
-using Paxos.Protocol.Messages;
-using Paxos.Protocol.Replicating;
-using Paxos.Protocol.Store;
-using Paxos.Protocol.Store.Engine;
+using Paxos.Replication;
+using Paxos.Serving.Messages;
 using Paxos.Simulator.Lifecycle.Owning;
+using Paxos.Store;
+using Paxos.Store.Engine;
 
 namespace Paxos.Simulator.Lifecycle;
 

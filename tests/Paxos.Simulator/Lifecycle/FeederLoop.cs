@@ -1,6 +1,6 @@
-using Paxos.Protocol;
-using Paxos.Protocol.Replicating;
-using Paxos.Protocol.Store;
+using Paxos.Primitives;
+using Paxos.Replication;
+using Paxos.Store;
 
 namespace Paxos.Simulator.Lifecycle;
 

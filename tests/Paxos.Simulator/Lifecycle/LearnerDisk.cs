@@ -1,10 +1,10 @@
 using Paxos.Backup.Writing;
+using Paxos.Consensus.Log;
+using Paxos.Consensus.Messages;
 using Paxos.Disk.Journals;
-using Paxos.Protocol;
-using Paxos.Protocol.Log;
-using Paxos.Protocol.Messages;
-using Paxos.Protocol.Roles;
-using Paxos.Protocol.Snapshots;
+using Paxos.Primitives;
+using Paxos.Serving.Roles;
+using Paxos.Serving.Snapshots;
 
 namespace Paxos.Simulator.Lifecycle;
 

@@ -1,7 +1,8 @@
-using Paxos.Protocol;
-using Paxos.Protocol.Replicating;
-using Paxos.Protocol.Store;
+using Paxos.Primitives;
+using Paxos.Primitives.Modes;
+using Paxos.Replication;
 using Paxos.Simulator.Features;
+using Paxos.Store;
 
 namespace Paxos.Simulator.Lifecycle;
 

@@ -1,5 +1,5 @@
-using Paxos.Protocol;
-using Paxos.Protocol.Messages;
+using Paxos.Consensus.Messages;
+using Paxos.Primitives;
 using Paxos.Simulator.Lifecycle.Owning;
 
 namespace Paxos.Simulator.Lifecycle;

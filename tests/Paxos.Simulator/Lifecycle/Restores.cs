@@ -1,6 +1,6 @@
 using Paxos.Backup.Origins;
 using Paxos.Backup.Reading;
-using Paxos.Protocol.Messages;
+using Paxos.Serving.Messages;
 using Paxos.Simulator.Lifecycle.Owning;
 
 namespace Paxos.Simulator.Lifecycle;

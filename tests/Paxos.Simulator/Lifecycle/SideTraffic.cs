@@ -1,7 +1,7 @@
 using System.Text;
-using Paxos.Protocol.Messages;
-using Paxos.Protocol.Store;
+using Paxos.Serving.Messages;
 using Paxos.Simulator.Features;
+using Paxos.Store;
 
 namespace Paxos.Simulator.Lifecycle;
 

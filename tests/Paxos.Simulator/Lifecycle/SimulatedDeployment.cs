@@ -3,10 +3,10 @@ using Paxos.Backup.Format;
 using Paxos.Backup.Reading;
 using Paxos.Backup.Storage;
 using Paxos.Backup.Writing;
-using Paxos.Protocol.Messages;
-using Paxos.Protocol.Store;
+using Paxos.Serving.Messages;
 using Paxos.Simulator.Features;
 using Paxos.Simulator.Lifecycle.Owning;
+using Paxos.Store;
 
 namespace Paxos.Simulator.Lifecycle;
 

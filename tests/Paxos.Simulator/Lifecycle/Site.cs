@@ -1,10 +1,10 @@
-using Paxos.Protocol.Log;
-using Paxos.Protocol.Messages;
-using Paxos.Protocol.Sessions;
-using Paxos.Protocol.Snapshots;
-using Paxos.Protocol.Store;
-using Paxos.Protocol.Store.Engine;
+using Paxos.Consensus.Log;
+using Paxos.Serving.Messages;
+using Paxos.Serving.Sessions;
+using Paxos.Serving.Snapshots;
 using Paxos.Simulator.Lifecycle.Owning;
+using Paxos.Store;
+using Paxos.Store.Engine;
 
 namespace Paxos.Simulator.Lifecycle;
 

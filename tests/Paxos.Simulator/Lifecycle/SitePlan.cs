@@ -1,6 +1,7 @@
-using Paxos.Protocol;
-using Paxos.Protocol.Log;
-using Paxos.Protocol.Timing;
+using Paxos.Consensus.Log;
+using Paxos.Primitives;
+using Paxos.Primitives.Timing;
+using Paxos.Serving;
 using Paxos.Simulator.Faults;
 using Paxos.Simulator.Features;
 

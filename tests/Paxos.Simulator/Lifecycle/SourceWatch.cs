@@ -1,6 +1,6 @@
-using Paxos.Protocol.Messages;
-using Paxos.Protocol.Replicating;
-using Paxos.Protocol.Store;
+using Paxos.Replication;
+using Paxos.Serving.Messages;
+using Paxos.Store;
 
 namespace Paxos.Simulator.Lifecycle;
 

@@ -1,6 +1,6 @@
 using System.Text;
-using Paxos.Protocol.Store;
-using Paxos.Protocol.Store.Engine;
+using Paxos.Store;
+using Paxos.Store.Engine;
 
 namespace Paxos.Simulator.Lifecycle;
 

@@ -1,7 +1,7 @@
-using Paxos.Protocol;
-using Paxos.Protocol.Log;
-using Paxos.Protocol.Messages;
-using Paxos.Protocol.Roles;
+using Paxos.Consensus.Log;
+using Paxos.Consensus.Messages;
+using Paxos.Consensus.Roles;
+using Paxos.Primitives;
 using Paxos.Simulator.Faults;
 
 namespace Paxos.Simulator.Running;

@@ -1,4 +1,4 @@
-using Paxos.Protocol.Encoding;
+using Paxos.Primitives.Encoding;
 using Paxos.Simulator.Applications;
 using Paxos.Simulator.Checkers;
 using Paxos.Simulator.Faults;

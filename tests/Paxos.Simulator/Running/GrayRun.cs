@@ -1,11 +1,11 @@
 using System.Text;
-using Paxos.Protocol;
-using Paxos.Protocol.Messages;
-using Paxos.Protocol.Roles;
-using Paxos.Protocol.Store;
+using Paxos.Consensus.Roles;
+using Paxos.Primitives;
+using Paxos.Serving.Messages;
 using Paxos.Simulator.Applications;
 using Paxos.Simulator.Faults;
 using Paxos.Simulator.Features;
+using Paxos.Store;
 
 namespace Paxos.Simulator.Running;
 

@@ -1,9 +1,9 @@
-using Paxos.Protocol;
-using Paxos.Protocol.Store;
+using Paxos.Primitives;
 using Paxos.Simulator.Applications;
 using Paxos.Simulator.Checkers;
 using Paxos.Simulator.Faults;
 using Paxos.Simulator.Features;
+using Paxos.Store;
 
 namespace Paxos.Simulator.Running;
 

@@ -1,5 +1,5 @@
-using Paxos.Protocol;
-using Paxos.Protocol.Roles;
+using Paxos.Consensus.Roles;
+using Paxos.Primitives;
 using Paxos.Simulator.Applications;
 using Paxos.Simulator.Features;
 

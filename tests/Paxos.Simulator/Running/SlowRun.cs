@@ -1,11 +1,11 @@
-using Paxos.Protocol;
-using Paxos.Protocol.Messages;
-using Paxos.Protocol.Store;
+using Paxos.Consensus.Messages;
+using Paxos.Primitives;
 using Paxos.Simulator.Applications;
 using Paxos.Simulator.Checkers;
 using Paxos.Simulator.Faults;
 using Paxos.Simulator.Features;
 using Paxos.Simulator.History;
+using Paxos.Store;
 
 namespace Paxos.Simulator.Running;
 

@@ -1,5 +1,5 @@
-using Paxos.Protocol.Store;
-using Paxos.Protocol.Watching;
+using Paxos.Serving.Watching;
+using Paxos.Store;
 
 namespace Paxos.Simulator.Watching;
 

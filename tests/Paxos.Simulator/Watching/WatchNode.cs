@@ -1,7 +1,7 @@
-using Paxos.Protocol;
-using Paxos.Protocol.Messages;
-using Paxos.Protocol.Store;
-using Paxos.Protocol.Watching;
+using Paxos.Primitives;
+using Paxos.Serving.Messages;
+using Paxos.Serving.Watching;
+using Paxos.Store;
 
 namespace Paxos.Simulator.Watching;
 

@@ -1,5 +1,5 @@
-using Paxos.Protocol;
-using Paxos.Protocol.Watching;
+using Paxos.Primitives;
+using Paxos.Serving.Watching;
 
 namespace Paxos.Simulator.Watching;
 

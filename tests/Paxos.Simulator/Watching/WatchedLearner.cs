@@ -1,9 +1,9 @@
-using Paxos.Protocol.Messages;
-using Paxos.Protocol.Store;
-using Paxos.Protocol.Store.Codecs;
-using Paxos.Protocol.Store.Engine;
-using Paxos.Protocol.Store.Views;
-using Paxos.Protocol.Watching;
+using Paxos.Serving.Messages;
+using Paxos.Serving.Watching;
+using Paxos.Store;
+using Paxos.Store.Codecs;
+using Paxos.Store.Engine;
+using Paxos.Store.Views;
 
 namespace Paxos.Simulator.Watching;
 

@@ -1,5 +1,5 @@
 using System.Runtime.Versioning;
-using Paxos.Operator.Api.Resource;
+using Paxos.Deployment.Resource;
 
 namespace Paxos.Swarm.Tests.Cli;
 

@@ -1,6 +1,6 @@
 using System.Runtime.Versioning;
 using System.Text.Json.Nodes;
-using Paxos.Operator.Api.Resource;
+using Paxos.Deployment.Resource;
 
 namespace Paxos.Swarm.Tests.Cli;
 

@@ -2,7 +2,7 @@ using System.Net;
 using System.Runtime.Versioning;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Hosting;
-using Paxos.Operator.Api.Resource;
+using Paxos.Deployment.Resource;
 
 namespace Paxos.Swarm.Tests.Cli;
 

@@ -9,8 +9,8 @@ using Microsoft.AspNetCore.Server.Kestrel.Core;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;
 using Paxos.Api.Status;
+using Paxos.Deployment.Nodes;
 using Paxos.Node.Protos;
-using Paxos.Operator.Api.Nodes;
 
 namespace Paxos.Swarm.Tests.Cli;
 

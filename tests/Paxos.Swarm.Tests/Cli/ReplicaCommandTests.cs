@@ -1,7 +1,7 @@
 using System.Runtime.Versioning;
 using System.Text.Json.Nodes;
 using Paxos.Api.Status;
-using Paxos.Operator.Api.Resource;
+using Paxos.Deployment.Resource;
 
 namespace Paxos.Swarm.Tests.Cli;
 

@@ -2,7 +2,7 @@ using System.Runtime.Versioning;
 using System.Text.Json.Nodes;
 using Paxos.Administration.Connections;
 using Paxos.Administration.Tls;
-using Paxos.Operator.Api.Resource;
+using Paxos.Deployment.Resource;
 using Paxos.Swarm.Rollout.Planning;
 
 namespace Paxos.Swarm.Tests.Cli;

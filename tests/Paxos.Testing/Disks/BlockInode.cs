@@ -1,5 +1,5 @@
 using Paxos.Disk;
-using Paxos.Protocol;
+using Paxos.Primitives;
 
 namespace Paxos.Testing.Disks;
 

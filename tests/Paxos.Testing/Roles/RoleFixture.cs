@@ -1,13 +1,14 @@
-using Paxos.Protocol;
-using Paxos.Protocol.Encoding;
-using Paxos.Protocol.Gossip;
-using Paxos.Protocol.Gossip.Swim;
-using Paxos.Protocol.Log;
-using Paxos.Protocol.Messages;
-using Paxos.Protocol.Nodes;
-using Paxos.Protocol.Roles;
-using Paxos.Protocol.Store;
-using Paxos.Protocol.Store.Codecs;
+using Paxos.Consensus.Gossip;
+using Paxos.Consensus.Gossip.Swim;
+using Paxos.Consensus.Log;
+using Paxos.Consensus.Messages;
+using Paxos.Consensus.Nodes;
+using Paxos.Consensus.Roles;
+using Paxos.Primitives;
+using Paxos.Primitives.Encoding;
+using Paxos.Serving;
+using Paxos.Store;
+using Paxos.Store.Codecs;
 
 namespace Paxos.Testing.Roles;
 

@@ -1,7 +1,7 @@
 using System.Globalization;
-using Paxos.Protocol.Gossip;
-using Paxos.Protocol.Reports;
-using Paxos.Protocol.Store;
+using Paxos.Consensus.Gossip;
+using Paxos.Consensus.Reports;
+using Paxos.Primitives.Modes;
 
 namespace Paxos.Testing.Roles;
 

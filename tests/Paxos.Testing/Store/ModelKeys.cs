@@ -1,5 +1,5 @@
 using System.Text;
-using Paxos.Protocol.Store;
+using Paxos.Store;
 
 namespace Paxos.Testing.Store;
 

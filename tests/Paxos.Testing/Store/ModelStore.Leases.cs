@@ -1,5 +1,5 @@
 using System.Diagnostics;
-using Paxos.Protocol.Store;
+using Paxos.Store;
 
 namespace Paxos.Testing.Store;
 

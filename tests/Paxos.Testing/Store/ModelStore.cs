@@ -1,6 +1,6 @@
 using System.Globalization;
 using System.Text;
-using Paxos.Protocol.Store;
+using Paxos.Store;
 
 namespace Paxos.Testing.Store;
 

@@ -1,6 +1,6 @@
-using Paxos.Protocol;
-using Paxos.Protocol.Log;
-using Paxos.Protocol.Sessions;
+using Paxos.Consensus.Log;
+using Paxos.Serving;
+using Paxos.Serving.Sessions;
 
 namespace Paxos.Testing.Store;
 

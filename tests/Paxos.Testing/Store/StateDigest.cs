@@ -1,9 +1,9 @@
 using System.Buffers.Binary;
 using System.Security.Cryptography;
-using Paxos.Protocol.Sessions;
-using Paxos.Protocol.Store;
-using Paxos.Protocol.Store.Codecs;
-using Paxos.Protocol.Store.Engine;
+using Paxos.Serving.Sessions;
+using Paxos.Store;
+using Paxos.Store.Codecs;
+using Paxos.Store.Engine;
 
 namespace Paxos.Testing.Store;
 
@@ -100,7 +100,7 @@ public static class StateDigests
     }
 
     /// <summary>Adds the whole table to a hash.</summary>
-    public static void AddTo(this SessionTable sessions, StateDigest digest)
+    internal static void AddTo(this SessionTable sessions, StateDigest digest)
     {
         digest.Add((long)sessions.Count);
         foreach (var session in sessions.Export())

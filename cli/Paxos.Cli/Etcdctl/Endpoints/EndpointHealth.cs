@@ -7,8 +7,8 @@ using Paxos.Administration.Failures;
 using Paxos.Cli.Commands;
 using Paxos.Cli.Failures;
 using Paxos.Cli.Output;
+using Paxos.Deployment;
 using Paxos.Node.Protos.Etcd;
-using Paxos.Operator.Api;
 
 namespace Paxos.Cli.Etcdctl.Endpoints;
 

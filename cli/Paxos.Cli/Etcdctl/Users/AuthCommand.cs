@@ -3,7 +3,7 @@ using Paxos.Administration.Connections;
 using Paxos.Administration.Failures;
 using Paxos.Cli.Commands;
 using Paxos.Cli.Output;
-using Paxos.Operator.Api.Resource;
+using Paxos.Deployment.Resource;
 
 namespace Paxos.Cli.Etcdctl.Users;
 

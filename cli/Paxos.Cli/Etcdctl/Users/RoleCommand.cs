@@ -4,8 +4,8 @@ using Paxos.Administration.Connections;
 using Paxos.Cli.CommandLine;
 using Paxos.Cli.Commands;
 using Paxos.Cli.Failures;
+using Paxos.Deployment.Resource;
 using Paxos.Node.Protos.Etcd;
-using Paxos.Operator.Api.Resource;
 using PermissionType = Paxos.Node.Protos.Etcd.Permission.Types.Type;
 
 namespace Paxos.Cli.Etcdctl.Users;

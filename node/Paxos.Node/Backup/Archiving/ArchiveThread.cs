@@ -1,16 +1,16 @@
 using Paxos.Backup.Format;
 using Paxos.Backup.Storage;
 using Paxos.Backup.Writing;
+using Paxos.Consensus.Log;
 using Paxos.Node.Disk.Linux;
 using Paxos.Node.EventLoop;
 using Paxos.Node.Settings;
 using Paxos.Node.Telemetry;
 using Paxos.Node.Telemetry.Events;
 using Paxos.Node.Telemetry.Metering;
-using Paxos.Protocol;
-using Paxos.Protocol.Health;
-using Paxos.Protocol.Log;
-using Paxos.Protocol.Roles;
+using Paxos.Primitives;
+using Paxos.Serving.Health;
+using Paxos.Serving.Roles;
 
 namespace Paxos.Node.Backup.Archiving;
 

@@ -1,9 +1,9 @@
 using Grpc.Core;
 using Paxos.Backup.Writing;
+using Paxos.Consensus.Log;
 using Paxos.Node.ClientApi;
 using Paxos.Node.Protos;
 using Paxos.Node.Telemetry;
-using Paxos.Protocol.Log;
 
 namespace Paxos.Node.Backup.Archiving;
 

@@ -1,12 +1,12 @@
 using Paxos.Backup.Writing;
+using Paxos.Consensus.Log;
+using Paxos.Consensus.Messages;
 using Paxos.Disk;
 using Paxos.Disk.Journals;
 using Paxos.Disk.Segments;
 using Paxos.Node.Disk.Linux;
-using Paxos.Protocol.Log;
-using Paxos.Protocol.Messages;
-using Paxos.Protocol.Roles;
-using Paxos.Protocol.Snapshots;
+using Paxos.Serving.Roles;
+using Paxos.Serving.Snapshots;
 
 namespace Paxos.Node.Backup.Archiving;
 

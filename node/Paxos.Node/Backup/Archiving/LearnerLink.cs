@@ -1,8 +1,8 @@
 using Paxos.Backup.Writing;
+using Paxos.Consensus.Gossip.Swim;
 using Paxos.Node.Telemetry.Metering;
-using Paxos.Protocol;
-using Paxos.Protocol.Gossip.Swim;
-using Paxos.Protocol.Roles;
+using Paxos.Primitives;
+using Paxos.Serving.Roles;
 
 namespace Paxos.Node.Backup.Archiving;
 

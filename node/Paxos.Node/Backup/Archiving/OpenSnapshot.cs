@@ -1,9 +1,9 @@
 using Paxos.Backup.Writing;
+using Paxos.Consensus.Log;
 using Paxos.Disk;
 using Paxos.Disk.Storage;
-using Paxos.Protocol.Encoding;
-using Paxos.Protocol.Log;
-using Paxos.Protocol.Snapshots;
+using Paxos.Primitives.Encoding;
+using Paxos.Serving.Snapshots;
 
 namespace Paxos.Node.Backup.Archiving;
 

@@ -2,16 +2,16 @@ using Paxos.Backup.Etcd;
 using Paxos.Backup.Origins;
 using Paxos.Backup.Reading;
 using Paxos.Backup.Storage;
+using Paxos.Consensus.Starting;
 using Paxos.Disk;
 using Paxos.Node.ClientApi.Requests;
 using Paxos.Node.EventLoop;
 using Paxos.Node.Settings;
 using Paxos.Node.Telemetry;
-using Paxos.Protocol;
-using Paxos.Protocol.Lifecycle;
-using Paxos.Protocol.Messages;
-using Paxos.Protocol.Roles;
-using Paxos.Protocol.Store.Engine;
+using Paxos.Primitives;
+using Paxos.Serving.Messages;
+using Paxos.Serving.Roles;
+using Paxos.Store.Engine;
 
 namespace Paxos.Node.Backup.Restore;
 

@@ -4,15 +4,15 @@ using Paxos.Backup.Etcd;
 using Paxos.Backup.Origins;
 using Paxos.Backup.Reading;
 using Paxos.Backup.Storage;
+using Paxos.Consensus.Log;
 using Paxos.Disk;
 using Paxos.Node.Disk.Linux;
 using Paxos.Node.Settings;
 using Paxos.Node.Settings.Etcd;
-using Paxos.Protocol.Log;
-using Paxos.Protocol.Messages;
-using Paxos.Protocol.Store;
-using Paxos.Protocol.Store.Engine;
-using Paxos.Protocol.Store.Values;
+using Paxos.Serving.Messages;
+using Paxos.Store;
+using Paxos.Store.Engine;
+using Paxos.Store.Values;
 
 namespace Paxos.Node.Backup.Restore;
 

@@ -8,7 +8,7 @@ using Paxos.Node.ClientApi.Users;
 using Paxos.Node.Protos;
 using Paxos.Node.Protos.Etcd;
 using Paxos.Node.Settings;
-using Paxos.Protocol.Messages;
+using Paxos.Serving.Messages;
 
 namespace Paxos.Node.ClientApi.Browsing;
 

@@ -1,7 +1,7 @@
 using Paxos.Node.Protos;
-using Paxos.Protocol.FlowControl;
-using Paxos.Protocol.Store;
-using Paxos.Protocol.Store.Values;
+using Paxos.Store;
+using Paxos.Store.Capacity;
+using Paxos.Store.Values;
 
 namespace Paxos.Node.ClientApi.Browsing;
 

@@ -3,9 +3,9 @@ using Paxos.Node.ClientApi.Etcd;
 using Paxos.Node.ClientApi.Users;
 using Paxos.Node.FlowControl.Admission;
 using Paxos.Node.Protos;
-using Paxos.Protocol.Messages;
-using Paxos.Protocol.Store;
-using Paxos.Protocol.Store.Views;
+using Paxos.Serving.Messages;
+using Paxos.Store;
+using Paxos.Store.Views;
 
 namespace Paxos.Node.ClientApi.Browsing;
 

@@ -6,9 +6,9 @@ using Paxos.Node.ClientApi.Users;
 using Paxos.Node.FlowControl;
 using Paxos.Node.Protos;
 using Paxos.Node.Settings;
-using Paxos.Protocol.Messages;
-using Paxos.Protocol.Store;
-using Paxos.Protocol.Store.Engine;
+using Paxos.Serving.Messages;
+using Paxos.Store;
+using Paxos.Store.Engine;
 
 namespace Paxos.Node.ClientApi.Browsing;
 

@@ -1,7 +1,7 @@
 using System.Diagnostics;
 using Google.Protobuf;
 using Paxos.Node.Protos.Etcd;
-using Paxos.Protocol.Store;
+using Paxos.Store;
 using Wire = Paxos.Node.Protos.Etcd.KeyValue;
 
 namespace Paxos.Node.ClientApi.Etcd;
@@ -9,7 +9,7 @@ namespace Paxos.Node.ClientApi.Etcd;
 /// <summary>Converts the store's results to etcd's responses, without copying any value, because results never change.</summary>
 internal static class EtcdResponses
 {
-    public static Wire ToKeyValue(Paxos.Protocol.Store.KeyValue keyValue) => new()
+    public static Wire ToKeyValue(Paxos.Store.KeyValue keyValue) => new()
     {
         Key = UnsafeByteOperations.UnsafeWrap(keyValue.Key),
         Value = UnsafeByteOperations.UnsafeWrap(keyValue.Value),

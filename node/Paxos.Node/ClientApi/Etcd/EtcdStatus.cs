@@ -1,8 +1,9 @@
 using Grpc.Core;
+using Paxos.Consensus.Messages;
 using Paxos.Node.ClientApi.Requests;
 using Paxos.Node.FlowControl.Admission;
-using Paxos.Protocol.Messages;
-using Paxos.Protocol.Store;
+using Paxos.Serving.Messages;
+using Paxos.Store;
 
 namespace Paxos.Node.ClientApi.Etcd;
 

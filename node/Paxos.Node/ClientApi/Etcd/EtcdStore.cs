@@ -4,9 +4,9 @@ using Paxos.Node.ClientApi.Users;
 using Paxos.Node.Protos.Etcd;
 using Paxos.Node.Settings;
 using Paxos.Node.Telemetry;
-using Paxos.Protocol.Messages;
-using Paxos.Protocol.Store;
-using Paxos.Protocol.Store.Engine;
+using Paxos.Serving.Messages;
+using Paxos.Store;
+using Paxos.Store.Engine;
 
 namespace Paxos.Node.ClientApi.Etcd;
 

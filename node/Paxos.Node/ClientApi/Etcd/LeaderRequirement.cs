@@ -1,6 +1,6 @@
 using Grpc.Core;
 using Paxos.Node.Telemetry;
-using Paxos.Protocol.Health;
+using Paxos.Serving.Health;
 
 namespace Paxos.Node.ClientApi.Etcd;
 

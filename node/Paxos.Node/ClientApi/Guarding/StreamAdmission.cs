@@ -3,7 +3,7 @@ using Grpc.Core;
 using Paxos.Node.Network;
 using Paxos.Node.Network.Connections;
 using Paxos.Node.Telemetry;
-using Paxos.Protocol.FlowControl;
+using Paxos.Serving.FlowControl;
 
 namespace Paxos.Node.ClientApi.Guarding;
 

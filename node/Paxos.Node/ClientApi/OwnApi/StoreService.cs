@@ -5,9 +5,9 @@ using Paxos.Node.ClientApi.Etcd.Responses;
 using Paxos.Node.ClientApi.Requests;
 using Paxos.Node.Protos;
 using Paxos.Node.Telemetry;
-using Paxos.Protocol.Health;
-using Paxos.Protocol.Messages;
-using Paxos.Protocol.Store;
+using Paxos.Serving.Health;
+using Paxos.Serving.Messages;
+using Paxos.Store;
 using Wire = Paxos.Node.Protos.KeyValue;
 
 namespace Paxos.Node.ClientApi.OwnApi;
@@ -17,7 +17,7 @@ internal sealed class StoreService(
     RequestStages stages,
     INodeStatusSource status,
     WholeRanges ranges,
-    TimeProvider timeProvider) : Store.StoreBase
+    TimeProvider timeProvider) : Protos.Store.StoreBase
 {
     // The default deadline of 5 s outlasts an election, and is short enough for interactive use.
     private static readonly ApiConventions Conventions = new(TimeSpan.FromSeconds(5), ToStatus, ToStatus);
@@ -100,7 +100,7 @@ internal sealed class StoreService(
     };
 
     // The bytes are not copied, because results never change.
-    private static Wire ToWire(Paxos.Protocol.Store.KeyValue keyValue) => new()
+    private static Wire ToWire(Paxos.Store.KeyValue keyValue) => new()
     {
         Key = UnsafeByteOperations.UnsafeWrap(keyValue.Key),
         Value = UnsafeByteOperations.UnsafeWrap(keyValue.Value),

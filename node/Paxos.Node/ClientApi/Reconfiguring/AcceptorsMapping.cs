@@ -1,9 +1,9 @@
 using Grpc.Core;
+using Paxos.Consensus.Gossip;
+using Paxos.Consensus.Log;
+using Paxos.Consensus.Messages;
 using Paxos.Node.Protos;
 using Paxos.Node.Settings;
-using Paxos.Protocol.Gossip;
-using Paxos.Protocol.Log;
-using Paxos.Protocol.Messages;
 
 namespace Paxos.Node.ClientApi.Reconfiguring;
 

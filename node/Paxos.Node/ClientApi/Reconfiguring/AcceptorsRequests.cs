@@ -1,7 +1,7 @@
 using System.Collections.Concurrent;
+using Paxos.Consensus.Messages;
 using Paxos.Node.EventLoop;
-using Paxos.Protocol;
-using Paxos.Protocol.Messages;
+using Paxos.Primitives;
 
 namespace Paxos.Node.ClientApi.Reconfiguring;
 

@@ -1,7 +1,7 @@
 using Grpc.Core;
+using Paxos.Consensus.Messages;
 using Paxos.Node.Protos;
 using Paxos.Node.Telemetry;
-using Paxos.Protocol.Messages;
 
 namespace Paxos.Node.ClientApi.Reconfiguring;
 

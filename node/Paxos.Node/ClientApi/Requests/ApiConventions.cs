@@ -1,9 +1,9 @@
 using Grpc.Core;
 using Paxos.Node.ClientApi.Users;
 using Paxos.Node.Network;
-using Paxos.Protocol.Health;
-using Paxos.Protocol.Messages;
-using Paxos.Protocol.Store;
+using Paxos.Serving.Health;
+using Paxos.Serving.Messages;
+using Paxos.Store;
 
 namespace Paxos.Node.ClientApi.Requests;
 

@@ -1,7 +1,7 @@
 using Grpc.Core;
 using Paxos.Node.ClientApi.Users;
-using Paxos.Protocol.Store;
-using Paxos.Protocol.Store.Engine;
+using Paxos.Store;
+using Paxos.Store.Engine;
 
 namespace Paxos.Node.ClientApi.Requests;
 

@@ -4,9 +4,9 @@ using Paxos.Node.FlowControl;
 using Paxos.Node.FlowControl.Scheduling;
 using Paxos.Node.Network.Connections;
 using Paxos.Node.Telemetry.Metering;
-using Paxos.Protocol;
-using Paxos.Protocol.FlowControl;
-using Paxos.Protocol.Messages;
+using Paxos.Primitives;
+using Paxos.Serving.FlowControl;
+using Paxos.Serving.Messages;
 
 namespace Paxos.Node.ClientApi.Requests;
 

@@ -1,10 +1,10 @@
 using Paxos.Node.FlowControl;
 using Paxos.Node.FlowControl.Scheduling;
 using Paxos.Node.Telemetry.Metering;
-using Paxos.Protocol.FlowControl;
-using Paxos.Protocol.Messages;
-using Paxos.Protocol.Store;
-using Paxos.Protocol.Store.Codecs;
+using Paxos.Serving.FlowControl;
+using Paxos.Serving.Messages;
+using Paxos.Store;
+using Paxos.Store.Codecs;
 
 namespace Paxos.Node.ClientApi.Requests;
 

@@ -1,4 +1,4 @@
-using Paxos.Protocol.Store;
+using Paxos.Store;
 
 namespace Paxos.Node.ClientApi.Requests;
 

@@ -1,4 +1,4 @@
-using Paxos.Protocol.Messages;
+using Paxos.Serving.Messages;
 
 namespace Paxos.Node.ClientApi.Requests;
 

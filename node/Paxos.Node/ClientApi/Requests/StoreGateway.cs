@@ -5,10 +5,10 @@ using Paxos.Node.FlowControl.Scheduling;
 using Paxos.Node.Network;
 using Paxos.Node.Telemetry;
 using Paxos.Node.Telemetry.Metering;
-using Paxos.Protocol.Messages;
-using Paxos.Protocol.Store;
-using Paxos.Protocol.Store.Codecs;
-using Paxos.Protocol.Store.Engine;
+using Paxos.Serving.Messages;
+using Paxos.Store;
+using Paxos.Store.Codecs;
+using Paxos.Store.Engine;
 
 namespace Paxos.Node.ClientApi.Requests;
 

@@ -3,7 +3,7 @@ using Google.Protobuf;
 using Paxos.Node.ClientApi.Users;
 using Paxos.Node.Protos;
 using Paxos.Node.Telemetry.Logging;
-using Paxos.Protocol.Store;
+using Paxos.Store;
 
 namespace Paxos.Node.ClientApi.Traffic;
 

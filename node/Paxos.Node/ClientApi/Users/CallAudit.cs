@@ -1,6 +1,6 @@
 using Grpc.Core;
 using Paxos.Node.Telemetry.Logging;
-using Paxos.Protocol.Store;
+using Paxos.Store;
 
 namespace Paxos.Node.ClientApi.Users;
 

@@ -3,7 +3,7 @@ using Grpc.Core;
 using Paxos.Node.Network.Connections;
 using Paxos.Node.Network.Tls;
 using Paxos.Node.Telemetry.Metering;
-using Paxos.Protocol.Store;
+using Paxos.Store;
 
 namespace Paxos.Node.ClientApi.Users;
 

@@ -1,6 +1,6 @@
 using System.Net;
 using System.Security.Cryptography;
-using Paxos.Protocol.Encoding;
+using Paxos.Primitives.Encoding;
 
 namespace Paxos.Node.ClientApi.Users;
 

@@ -1,8 +1,8 @@
 using System.Buffers.Text;
 using System.Collections.Concurrent;
 using System.Security.Cryptography;
-using Paxos.Protocol.Encoding;
-using Paxos.Protocol.Store;
+using Paxos.Primitives.Encoding;
+using Paxos.Store;
 
 namespace Paxos.Node.ClientApi.Users;
 

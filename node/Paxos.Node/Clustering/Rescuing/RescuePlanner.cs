@@ -1,8 +1,9 @@
 using Google.Protobuf;
+using Paxos.Consensus.Log;
+using Paxos.Consensus.Messages;
 using Paxos.Node.Protos;
-using Paxos.Protocol;
-using Paxos.Protocol.Log;
-using Paxos.Protocol.Messages;
+using Paxos.Primitives;
+using Paxos.Serving.Messages;
 
 namespace Paxos.Node.Clustering.Rescuing;
 

@@ -1,4 +1,5 @@
 using Grpc.Core;
+using Paxos.Consensus.Log;
 using Paxos.Node.ClientApi;
 using Paxos.Node.ClientApi.Etcd.Services;
 using Paxos.Node.ClientApi.Guarding;
@@ -8,10 +9,9 @@ using Paxos.Node.Protos;
 using Paxos.Node.Protos.Etcd;
 using Paxos.Node.Settings;
 using Paxos.Node.Telemetry;
-using Paxos.Protocol.Learning;
-using Paxos.Protocol.Log;
-using Paxos.Protocol.Roles;
-using Paxos.Protocol.Store.Values;
+using Paxos.Serving.Learning;
+using Paxos.Serving.Roles;
+using Paxos.Store.Values;
 
 namespace Paxos.Node.Clustering.Rescuing;
 

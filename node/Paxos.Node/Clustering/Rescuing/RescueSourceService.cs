@@ -1,12 +1,14 @@
 using Google.Protobuf;
 using Grpc.Core;
+using Paxos.Consensus.Log;
+using Paxos.Consensus.Messages;
+using Paxos.Consensus.Nodes;
+using Paxos.Consensus.Roles;
 using Paxos.Node.EventLoop;
 using Paxos.Node.Protos;
-using Paxos.Protocol;
-using Paxos.Protocol.Log;
-using Paxos.Protocol.Messages;
-using Paxos.Protocol.Nodes;
-using Paxos.Protocol.Roles;
+using Paxos.Primitives;
+using Paxos.Serving.Messages;
+using Paxos.Serving.Roles;
 
 namespace Paxos.Node.Clustering.Rescuing;
 

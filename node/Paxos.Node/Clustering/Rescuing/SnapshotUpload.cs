@@ -9,7 +9,7 @@ using Paxos.Node.Disk.Linux;
 using Paxos.Node.EventLoop;
 using Paxos.Node.Protos;
 using Paxos.Node.Settings;
-using Paxos.Protocol.Roles;
+using Paxos.Serving.Roles;
 
 namespace Paxos.Node.Clustering.Rescuing;
 

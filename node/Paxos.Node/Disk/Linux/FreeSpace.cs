@@ -1,5 +1,4 @@
 using Paxos.Api.Status;
-using Paxos.Node.Telemetry;
 
 namespace Paxos.Node.Disk.Linux;
 

@@ -2,7 +2,7 @@ using Paxos.Disk;
 using Paxos.Disk.Segments;
 using Paxos.Disk.Storage;
 using Paxos.Node.Settings;
-using Paxos.Protocol;
+using Paxos.Primitives;
 
 namespace Paxos.Node.Disk.Linux;
 

@@ -1,7 +1,7 @@
 using Paxos.Disk;
 using Paxos.Disk.Storage;
-using Paxos.Protocol;
-using Paxos.Protocol.Messages;
+using Paxos.Primitives;
+using Paxos.Serving.Messages;
 
 namespace Paxos.Node.Disk.Threads;
 

@@ -1,9 +1,9 @@
 using System.Collections.Concurrent;
+using Paxos.Consensus.Messages;
 using Paxos.Disk;
 using Paxos.Disk.Journals;
 using Paxos.Disk.Segments;
-using Paxos.Protocol;
-using Paxos.Protocol.Messages;
+using Paxos.Primitives;
 
 namespace Paxos.Node.Disk.Threads;
 

@@ -1,7 +1,7 @@
 using System.Buffers;
 using System.IO.Pipelines;
 using Microsoft.AspNetCore.Http.Features;
-using Paxos.Protocol.FlowControl;
+using Paxos.Serving.FlowControl;
 
 namespace Paxos.Node.FlowControl.Admission;
 

@@ -1,6 +1,6 @@
 using System.IO.Pipelines;
 using Grpc.Core;
-using Paxos.Protocol.FlowControl;
+using Paxos.Serving.FlowControl;
 
 namespace Paxos.Node.FlowControl.Admission;
 

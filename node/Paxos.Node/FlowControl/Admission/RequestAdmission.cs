@@ -6,7 +6,7 @@ using Paxos.Node.Network;
 using Paxos.Node.Network.Connections;
 using Paxos.Node.Settings;
 using Paxos.Node.Telemetry.Metering;
-using Paxos.Protocol.FlowControl;
+using Paxos.Serving.FlowControl;
 
 namespace Paxos.Node.FlowControl.Admission;
 

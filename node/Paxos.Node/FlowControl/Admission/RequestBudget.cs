@@ -1,7 +1,7 @@
 using Grpc.Core;
 using Paxos.Node.Network;
 using Paxos.Node.Network.Connections;
-using Paxos.Protocol.FlowControl;
+using Paxos.Serving.FlowControl;
 
 namespace Paxos.Node.FlowControl.Admission;
 

@@ -1,4 +1,4 @@
-using Paxos.Protocol.Gossip;
+using Paxos.Consensus.Gossip;
 
 namespace Paxos.Node.FlowControl.Scheduling;
 

@@ -1,7 +1,7 @@
 using Paxos.Node.Telemetry.Metering;
-using Paxos.Protocol.FlowControl;
-using Paxos.Protocol.Messages;
-using Paxos.Protocol.Scheduling;
+using Paxos.Primitives.Scheduling;
+using Paxos.Serving.FlowControl;
+using Paxos.Serving.Messages;
 
 namespace Paxos.Node.FlowControl.Scheduling;
 

@@ -1,8 +1,8 @@
 using Paxos.Node.Network.Connections;
 using Paxos.Node.Telemetry.Metering;
-using Paxos.Protocol.FlowControl;
-using Paxos.Protocol.Scheduling;
-using Paxos.Protocol.Store;
+using Paxos.Primitives.Scheduling;
+using Paxos.Serving.FlowControl;
+using Paxos.Store;
 
 namespace Paxos.Node.FlowControl.Scheduling;
 

@@ -4,7 +4,7 @@ using Microsoft.AspNetCore.Http.Features;
 using Microsoft.AspNetCore.Server.Kestrel.Core;
 using Microsoft.Extensions.Options;
 using Paxos.Node.Settings;
-using Paxos.Protocol;
+using Paxos.Primitives;
 
 namespace Paxos.Node.Network.Connections;
 

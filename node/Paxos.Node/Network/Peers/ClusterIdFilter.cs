@@ -1,7 +1,7 @@
 using Grpc.Core;
+using Paxos.Consensus.Messages;
 using Paxos.Node.Protos;
-using Paxos.Protocol;
-using Paxos.Protocol.Messages;
+using Paxos.Primitives;
 
 namespace Paxos.Node.Network.Peers;
 

@@ -1,6 +1,6 @@
+using Paxos.Consensus.Roles;
 using Paxos.Node.EventLoop;
-using Paxos.Protocol;
-using Paxos.Protocol.Roles;
+using Paxos.Primitives;
 
 namespace Paxos.Node.Network.Peers;
 

@@ -1,8 +1,8 @@
+using Paxos.Consensus.Links;
 using Paxos.Node.Protos;
-using Paxos.Protocol;
-using Paxos.Protocol.Encoding;
-using Paxos.Protocol.Links;
-using Paxos.Protocol.Messages;
+using Paxos.Primitives;
+using Paxos.Primitives.Encoding;
+using Paxos.Serving.Messages;
 
 namespace Paxos.Node.Network.Peers;
 

@@ -1,4 +1,4 @@
-using Paxos.Protocol.Links;
+using Paxos.Consensus.Links;
 
 namespace Paxos.Node.Network.Peers;
 

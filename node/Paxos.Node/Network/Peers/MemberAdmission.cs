@@ -1,6 +1,6 @@
 using Paxos.Node.Settings;
 using Paxos.Node.Telemetry;
-using Paxos.Protocol;
+using Paxos.Primitives;
 
 namespace Paxos.Node.Network.Peers;
 

@@ -1,5 +1,5 @@
-using Paxos.Protocol;
-using Paxos.Protocol.Messages;
+using Paxos.Consensus.Messages;
+using Paxos.Primitives;
 
 namespace Paxos.Node.Network.Peers;
 

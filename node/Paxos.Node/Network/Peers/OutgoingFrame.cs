@@ -1,9 +1,9 @@
 using Google.Protobuf;
 using Grpc.Core;
+using Paxos.Consensus.Links;
 using Paxos.Node.Protos;
-using Paxos.Protocol.Encoding;
-using Paxos.Protocol.Links;
-using Paxos.Protocol.Messages;
+using Paxos.Primitives.Encoding;
+using Paxos.Serving.Messages;
 
 namespace Paxos.Node.Network.Peers;
 

@@ -1,8 +1,8 @@
+using Paxos.Consensus.Gossip;
+using Paxos.Consensus.Messages;
 using Paxos.Node.EventLoop;
 using Paxos.Node.Telemetry.Logging;
-using Paxos.Protocol;
-using Paxos.Protocol.Gossip;
-using Paxos.Protocol.Messages;
+using Paxos.Primitives;
 
 namespace Paxos.Node.Network.Peers;
 

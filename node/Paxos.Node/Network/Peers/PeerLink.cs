@@ -1,8 +1,8 @@
 using Grpc.Core;
+using Paxos.Consensus.Links;
 using Paxos.Node.Telemetry.Metering;
-using Paxos.Protocol;
-using Paxos.Protocol.Encoding;
-using Paxos.Protocol.Links;
+using Paxos.Primitives;
+using Paxos.Primitives.Encoding;
 
 namespace Paxos.Node.Network.Peers;
 

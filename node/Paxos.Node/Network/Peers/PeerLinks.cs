@@ -3,8 +3,8 @@ using System.Collections.Immutable;
 using Paxos.Node.EventLoop;
 using Paxos.Node.Telemetry.Logging;
 using Paxos.Node.Telemetry.Metering;
-using Paxos.Protocol;
-using Paxos.Protocol.Encoding;
+using Paxos.Primitives;
+using Paxos.Primitives.Encoding;
 
 namespace Paxos.Node.Network.Peers;
 

@@ -1,12 +1,12 @@
 using Grpc.Core;
+using Paxos.Consensus.Links;
 using Paxos.Node.EventLoop;
 using Paxos.Node.Network.Tls;
 using Paxos.Node.Protos;
 using Paxos.Node.Telemetry.Events;
 using Paxos.Node.Telemetry.Logging;
 using Paxos.Node.Telemetry.Metering;
-using Paxos.Protocol;
-using Paxos.Protocol.Links;
+using Paxos.Primitives;
 
 namespace Paxos.Node.Network.Peers;
 

@@ -3,7 +3,7 @@ using Paxos.Node.Network.Tls;
 using Paxos.Node.Protos;
 using Paxos.Node.Settings;
 using Paxos.Node.Telemetry.Logging;
-using Paxos.Protocol;
+using Paxos.Primitives;
 
 namespace Paxos.Node.Network.Peers;
 

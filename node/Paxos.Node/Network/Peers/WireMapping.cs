@@ -1,12 +1,12 @@
 using Google.Protobuf;
 using Grpc.Core;
+using Paxos.Consensus.Gossip;
+using Paxos.Consensus.Links;
 using Paxos.Node.Protos;
 using Paxos.Node.Settings;
-using Paxos.Protocol;
-using Paxos.Protocol.Encoding;
-using Paxos.Protocol.Gossip;
-using Paxos.Protocol.Links;
-using Paxos.Protocol.Messages;
+using Paxos.Primitives;
+using Paxos.Primitives.Encoding;
+using Paxos.Serving.Messages;
 
 namespace Paxos.Node.Network.Peers;
 

@@ -1,5 +1,5 @@
 using Paxos.Node.Settings;
-using Paxos.Protocol;
+using Paxos.Primitives;
 
 namespace Paxos.Node.Network.Tls;
 

@@ -1,12 +1,12 @@
 using Grpc.Core;
+using Paxos.Consensus.Reports;
 using Paxos.Node.ClientApi.Etcd;
 using Paxos.Node.ClientApi.Requests;
 using Paxos.Node.ClientApi.Users;
 using Paxos.Node.Telemetry;
-using Paxos.Protocol.Health;
-using Paxos.Protocol.Messages;
-using Paxos.Protocol.Reports;
-using Paxos.Protocol.Store;
+using Paxos.Serving.Health;
+using Paxos.Serving.Messages;
+using Paxos.Store;
 
 namespace Paxos.Node.Observability.Pages;
 

@@ -6,8 +6,8 @@ using Paxos.Node.Telemetry;
 using Paxos.Node.Telemetry.Events;
 using Paxos.Node.Telemetry.Logging;
 using Paxos.Node.Telemetry.Metering;
-using Paxos.Protocol.Health;
-using Paxos.Protocol.Store;
+using Paxos.Serving.Health;
+using Paxos.Store;
 using static Paxos.Node.Observability.Pages.WebEndpoints;
 
 namespace Paxos.Node.Observability.Pages;

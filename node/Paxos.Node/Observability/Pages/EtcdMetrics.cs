@@ -3,7 +3,6 @@ using Paxos.Api.Status;
 using Paxos.Api.Text;
 using Paxos.Node.Telemetry;
 using Paxos.Node.Telemetry.Metering;
-using Paxos.Protocol.Store;
 
 namespace Paxos.Node.Observability.Pages;
 

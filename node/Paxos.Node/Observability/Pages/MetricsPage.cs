@@ -1,12 +1,13 @@
 using Paxos.Api.Status;
 using Paxos.Api.Text;
+using Paxos.Consensus.Reports;
 using Paxos.Node.Telemetry;
 using Paxos.Node.Telemetry.Events;
 using Paxos.Node.Telemetry.Logging;
-using Paxos.Protocol.FlowControl;
-using Paxos.Protocol.Health;
-using Paxos.Protocol.Reports;
-using Paxos.Protocol.Store;
+using Paxos.Primitives.Modes;
+using Paxos.Serving.Health;
+using Paxos.Store;
+using Paxos.Store.Capacity;
 
 namespace Paxos.Node.Observability.Pages;
 

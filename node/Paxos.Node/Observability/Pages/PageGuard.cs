@@ -7,7 +7,7 @@ using Paxos.Node.Network.Tls;
 using Paxos.Node.Settings;
 using Paxos.Node.Telemetry;
 using Paxos.Node.Telemetry.Logging;
-using Paxos.Protocol;
+using Paxos.Primitives;
 
 namespace Paxos.Node.Observability.Pages;
 

@@ -4,8 +4,8 @@ using Paxos.Node.ClientApi.Requests;
 using Paxos.Node.ClientApi.Users;
 using Paxos.Node.Network.Tls;
 using Paxos.Node.Telemetry.Logging;
-using Paxos.Protocol.Messages;
-using Paxos.Protocol.Store;
+using Paxos.Serving.Messages;
+using Paxos.Store;
 
 namespace Paxos.Node.Observability.Pages;
 

@@ -3,7 +3,7 @@ using Paxos.Node.Telemetry;
 using Paxos.Node.Telemetry.Events;
 using Paxos.Node.Telemetry.Logging;
 using Paxos.Node.Telemetry.Metering;
-using Paxos.Protocol.Health;
+using Paxos.Serving.Health;
 
 namespace Paxos.Node.Observability.Pages;
 

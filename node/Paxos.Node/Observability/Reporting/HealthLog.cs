@@ -1,5 +1,5 @@
-using Paxos.Protocol;
-using Paxos.Protocol.Health;
+using Paxos.Primitives;
+using Paxos.Serving.Health;
 
 namespace Paxos.Node.Observability.Reporting;
 

@@ -1,13 +1,13 @@
 using Paxos.Api.Status;
+using Paxos.Consensus.Log;
+using Paxos.Consensus.Messages;
+using Paxos.Consensus.Roles;
 using Paxos.Disk.Journals;
 using Paxos.Node.ClientApi.Requests;
 using Paxos.Node.Disk.Threads;
-using Paxos.Node.Telemetry;
-using Paxos.Protocol.Learning.Values;
-using Paxos.Protocol.Log;
-using Paxos.Protocol.Messages;
-using Paxos.Protocol.Roles;
-using Paxos.Protocol.Store;
+using Paxos.Serving.Learning.Values;
+using Paxos.Serving.Roles;
+using Paxos.Store;
 
 namespace Paxos.Node.Observability.Reporting;
 

@@ -1,4 +1,10 @@
 using Paxos.Api.Status;
+using Paxos.Consensus.Gossip;
+using Paxos.Consensus.Gossip.Swim;
+using Paxos.Consensus.Log;
+using Paxos.Consensus.Nodes;
+using Paxos.Consensus.Reports;
+using Paxos.Consensus.Roles;
 using Paxos.Node.ClientApi.Etcd;
 using Paxos.Node.ClientApi.Requests;
 using Paxos.Node.Disk.Linux;
@@ -11,16 +17,11 @@ using Paxos.Node.Telemetry;
 using Paxos.Node.Telemetry.Events;
 using Paxos.Node.Telemetry.Health;
 using Paxos.Node.Telemetry.Metering;
-using Paxos.Protocol;
-using Paxos.Protocol.FlowControl;
-using Paxos.Protocol.Gossip;
-using Paxos.Protocol.Gossip.Swim;
-using Paxos.Protocol.Health;
-using Paxos.Protocol.Log;
-using Paxos.Protocol.Nodes;
-using Paxos.Protocol.Reports;
-using Paxos.Protocol.Roles;
-using Paxos.Protocol.Routing;
+using Paxos.Primitives;
+using Paxos.Serving.Health;
+using Paxos.Serving.Roles;
+using Paxos.Serving.Routing;
+using Paxos.Store.Capacity;
 
 namespace Paxos.Node.Observability.Reporting;
 

@@ -2,7 +2,7 @@ using System.Runtime.InteropServices;
 using Microsoft.Win32.SafeHandles;
 using Paxos.Api.Backups;
 using Paxos.Node.Disk.Linux;
-using Paxos.Protocol.Store;
+using Paxos.Store;
 
 namespace Paxos.Node.Replication.Source;
 

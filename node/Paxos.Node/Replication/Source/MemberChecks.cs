@@ -3,8 +3,8 @@ using System.Net.Sockets;
 using Grpc.Core;
 using Paxos.Node.Protos.Etcd;
 using Paxos.Node.Settings;
-using Paxos.Protocol.Replicating;
-using Paxos.Protocol.Store;
+using Paxos.Primitives.Modes;
+using Paxos.Replication;
 
 namespace Paxos.Node.Replication.Source;
 

@@ -1,6 +1,6 @@
 using System.Collections.Concurrent;
 using Paxos.Node.Settings;
-using Paxos.Protocol.Replicating;
+using Paxos.Replication;
 
 namespace Paxos.Node.Replication.Source;
 

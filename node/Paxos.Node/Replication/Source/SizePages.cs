@@ -2,7 +2,7 @@ using System.Buffers.Binary;
 using System.Runtime.CompilerServices;
 using System.Runtime.InteropServices;
 using Paxos.Api.Backups;
-using Paxos.Protocol.Replicating;
+using Paxos.Replication;
 
 namespace Paxos.Node.Replication.Source;
 

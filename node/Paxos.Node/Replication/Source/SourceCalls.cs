@@ -4,8 +4,8 @@ using Grpc.Core;
 using Paxos.Node.ClientApi.Etcd;
 using Paxos.Node.Protos.Etcd;
 using Paxos.Node.Settings;
-using Paxos.Protocol.Replicating;
-using Paxos.Protocol.Store;
+using Paxos.Replication;
+using Paxos.Store;
 
 namespace Paxos.Node.Replication.Source;
 

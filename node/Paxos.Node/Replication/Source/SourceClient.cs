@@ -1,7 +1,8 @@
 using System.Diagnostics;
 using Paxos.Node.Settings;
-using Paxos.Protocol.Replicating;
-using Paxos.Protocol.Store;
+using Paxos.Primitives.Modes;
+using Paxos.Replication;
+using Paxos.Store;
 
 namespace Paxos.Node.Replication.Source;
 

@@ -6,9 +6,9 @@ using Paxos.Api.Network;
 using Paxos.Node.ClientApi.Users;
 using Paxos.Node.Protos.Etcd;
 using Paxos.Node.Settings;
-using Paxos.Protocol.Replicating;
-using Paxos.Protocol.Store;
-using Paxos.Protocol.Store.Codecs;
+using Paxos.Replication;
+using Paxos.Store;
+using Paxos.Store.Codecs;
 
 namespace Paxos.Node.Replication.Source;
 

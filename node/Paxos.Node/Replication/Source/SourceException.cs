@@ -2,8 +2,9 @@ using System.Security.Authentication;
 using Google.Protobuf;
 using Grpc.Core;
 using Paxos.Node.Network.Tls;
-using Paxos.Protocol.Encoding;
-using Paxos.Protocol.Store;
+using Paxos.Primitives.Encoding;
+using Paxos.Primitives.Modes;
+using Paxos.Store;
 
 namespace Paxos.Node.Replication.Source;
 

@@ -4,8 +4,8 @@ using Google.Protobuf;
 using Grpc.Core;
 using Paxos.Backup.Etcd;
 using Paxos.Node.Protos.Etcd;
-using Paxos.Protocol.Replicating;
-using Paxos.Protocol.Store;
+using Paxos.Replication;
+using Paxos.Store;
 
 namespace Paxos.Node.Replication.Source;
 

@@ -2,8 +2,9 @@ using System.Buffers.Binary;
 using System.Runtime.CompilerServices;
 using Google.Protobuf;
 using Paxos.Node.Protos.Etcd;
-using Paxos.Protocol.Store;
-using KeyValue = Paxos.Protocol.Store.KeyValue;
+using Paxos.Primitives.Modes;
+using Paxos.Store;
+using KeyValue = Paxos.Store.KeyValue;
 
 namespace Paxos.Node.Replication.Source;
 

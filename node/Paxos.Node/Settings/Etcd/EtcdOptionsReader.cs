@@ -1,7 +1,7 @@
 using System.Globalization;
 using System.Net;
 using Paxos.Api.Text;
-using Paxos.Protocol;
+using Paxos.Primitives;
 
 namespace Paxos.Node.Settings.Etcd;
 

@@ -1,4 +1,4 @@
-using Paxos.Protocol.Reports;
+using Paxos.Consensus.Reports;
 
 namespace Paxos.Node.Settings.Memory;
 

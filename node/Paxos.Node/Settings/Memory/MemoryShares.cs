@@ -1,5 +1,6 @@
-using Paxos.Protocol;
-using Paxos.Protocol.Store;
+using Paxos.Primitives;
+using Paxos.Serving;
+using Paxos.Store;
 
 namespace Paxos.Node.Settings.Memory;
 

@@ -1,5 +1,5 @@
 using System.Globalization;
-using Paxos.Protocol.Reports;
+using Paxos.Consensus.Reports;
 
 namespace Paxos.Node.Settings.Memory;
 

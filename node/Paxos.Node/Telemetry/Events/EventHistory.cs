@@ -1,8 +1,9 @@
+using Paxos.Consensus.Gossip;
+using Paxos.Consensus.Messages;
 using Paxos.Node.Protos;
-using Paxos.Protocol;
-using Paxos.Protocol.Gossip;
-using Paxos.Protocol.Health;
-using Paxos.Protocol.Messages;
+using Paxos.Primitives;
+using Paxos.Serving.Health;
+using Paxos.Serving.Messages;
 
 namespace Paxos.Node.Telemetry.Events;
 

@@ -1,7 +1,8 @@
+using Paxos.Consensus.Messages;
 using Paxos.Node.Telemetry.Logging;
-using Paxos.Protocol;
-using Paxos.Protocol.Health;
-using Paxos.Protocol.Messages;
+using Paxos.Primitives;
+using Paxos.Serving.Health;
+using Paxos.Serving.Messages;
 
 namespace Paxos.Node.Telemetry.Events;
 

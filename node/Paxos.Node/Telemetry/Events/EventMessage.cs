@@ -1,6 +1,7 @@
-using Paxos.Protocol;
-using Paxos.Protocol.Gossip;
-using Paxos.Protocol.Messages;
+using Paxos.Consensus.Gossip;
+using Paxos.Consensus.Messages;
+using Paxos.Primitives;
+using Paxos.Serving.Messages;
 using static Microsoft.Extensions.Logging.LogLevel;
 
 namespace Paxos.Node.Telemetry.Events;

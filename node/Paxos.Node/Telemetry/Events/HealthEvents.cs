@@ -1,6 +1,6 @@
-using Paxos.Protocol.Health;
-using Paxos.Protocol.Reports;
-using Paxos.Protocol.Store;
+using Paxos.Consensus.Reports;
+using Paxos.Primitives.Modes;
+using Paxos.Serving.Health;
 
 namespace Paxos.Node.Telemetry.Events;
 

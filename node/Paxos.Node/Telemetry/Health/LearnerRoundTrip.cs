@@ -1,6 +1,6 @@
+using Paxos.Consensus.Gossip;
 using Paxos.Node.Telemetry.Metering;
-using Paxos.Protocol;
-using Paxos.Protocol.Gossip;
+using Paxos.Primitives;
 
 namespace Paxos.Node.Telemetry.Health;
 

@@ -1,5 +1,5 @@
-using Paxos.Protocol.Reports;
-using Paxos.Protocol.Store;
+using Paxos.Consensus.Reports;
+using Paxos.Primitives.Modes;
 
 namespace Paxos.Node.Telemetry.Health;
 

@@ -1,7 +1,7 @@
 using System.Globalization;
 using System.Net;
 using System.Text;
-using Paxos.Protocol.Store;
+using Paxos.Store;
 
 namespace Paxos.Node.Telemetry.Logging;
 

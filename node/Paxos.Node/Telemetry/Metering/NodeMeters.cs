@@ -1,7 +1,6 @@
 using System.Collections.Concurrent;
 using Grpc.Core;
 using Paxos.Api.Status;
-using Paxos.Node.Settings.Memory;
 
 namespace Paxos.Node.Telemetry.Metering;
 

@@ -1,5 +1,5 @@
-using Paxos.Protocol;
-using Paxos.Protocol.Gossip;
+using Paxos.Consensus.Gossip;
+using Paxos.Primitives;
 
 namespace Paxos.Node.Telemetry.Metering;
 

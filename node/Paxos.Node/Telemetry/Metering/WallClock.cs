@@ -1,6 +1,6 @@
-using Paxos.Protocol;
-using Paxos.Protocol.Log;
-using Paxos.Protocol.Timing;
+using Paxos.Consensus.Log;
+using Paxos.Primitives;
+using Paxos.Primitives.Timing;
 
 namespace Paxos.Node.Telemetry.Metering;
 

@@ -1,6 +1,6 @@
-using Paxos.Protocol.Store;
+using Paxos.Store;
 
-namespace Paxos.Protocol;
+namespace Paxos.Serving;
 
 /// <summary>The switch of the planted bugs. It is compiled only into the copy of the core that has them.</summary>
 public static class Planted

@@ -1,7 +1,7 @@
 using System.Collections.Concurrent;
 using Grpc.Core;
 using Paxos.Node.Protos.Etcd;
-using static Paxos.Protocol.Planted;
+using static Paxos.Serving.Planted;
 
 namespace Paxos.Node;
 

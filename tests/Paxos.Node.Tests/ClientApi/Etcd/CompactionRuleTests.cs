@@ -1,5 +1,5 @@
 using Paxos.Node.ClientApi.Etcd.Compaction;
-using Paxos.Protocol.Store;
+using Paxos.Store;
 
 namespace Paxos.Node.Tests.ClientApi.Etcd;
 

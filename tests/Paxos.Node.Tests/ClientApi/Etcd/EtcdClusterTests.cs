@@ -1,8 +1,7 @@
 using Paxos.Api.Status;
+using Paxos.Consensus.Log;
 using Paxos.Node.ClientApi.Etcd;
-using Paxos.Node.Telemetry;
 using Paxos.Node.Tests.Observability.Pages;
-using Paxos.Protocol.Log;
 
 namespace Paxos.Node.Tests.ClientApi.Etcd;
 

@@ -9,6 +9,7 @@ using Microsoft.AspNetCore.Routing;
 using Microsoft.AspNetCore.Server.Kestrel.Core;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;
+using Paxos.Consensus.Reports;
 using Paxos.Node.ClientApi;
 using Paxos.Node.ClientApi.Etcd;
 using Paxos.Node.ClientApi.Etcd.Services;
@@ -30,7 +31,6 @@ using Paxos.Node.Telemetry.Events;
 using Paxos.Node.Telemetry.Logging;
 using Paxos.Node.Telemetry.Metering;
 using Paxos.Node.Tests.Observability.Pages;
-using Paxos.Protocol.Reports;
 
 namespace Paxos.Node.Tests.ClientApi.Etcd;
 

@@ -1,7 +1,7 @@
-using Paxos.Protocol.Encoding;
-using Paxos.Protocol.Messages;
-using Paxos.Protocol.Store;
-using Paxos.Protocol.Store.Codecs;
+using Paxos.Primitives.Encoding;
+using Paxos.Serving.Messages;
+using Paxos.Store;
+using Paxos.Store.Codecs;
 
 namespace Paxos.Node.Tests.ClientApi.Etcd;
 

@@ -1,7 +1,7 @@
 using Google.Protobuf;
 using Grpc.Core;
 using Paxos.Node.Protos.Etcd;
-using Paxos.Protocol.Messages;
+using Paxos.Serving.Messages;
 using Order = Paxos.Node.Protos.Etcd.RangeRequest.Types.SortOrder;
 using Target = Paxos.Node.Protos.Etcd.RangeRequest.Types.SortTarget;
 

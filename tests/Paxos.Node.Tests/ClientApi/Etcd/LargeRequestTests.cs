@@ -1,7 +1,7 @@
 using Google.Protobuf;
 using Grpc.Core;
 using Paxos.Node.Protos.Etcd;
-using Paxos.Protocol.Messages;
+using Paxos.Serving.Messages;
 using static Paxos.Node.Tests.ClientApi.Etcd.EtcdPort;
 
 namespace Paxos.Node.Tests.ClientApi.Etcd;

@@ -2,7 +2,7 @@ using System.Text;
 using Grpc.Core;
 using Paxos.Node.Protos.Etcd;
 using Paxos.Node.Tests.ClientApi.Http;
-using Paxos.Protocol.Store;
+using Paxos.Store;
 using static Paxos.Node.Tests.ClientApi.Etcd.EtcdPort;
 using KeyValue = Paxos.Node.Protos.Etcd.KeyValue;
 using Order = Paxos.Node.Protos.Etcd.RangeRequest.Types.SortOrder;

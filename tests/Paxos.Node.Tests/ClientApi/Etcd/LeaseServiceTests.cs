@@ -1,7 +1,8 @@
 using Grpc.Core;
 using Paxos.Node.Protos.Etcd;
-using Paxos.Protocol.Messages;
-using Paxos.Protocol.Store.Codecs;
+using Paxos.Serving.Messages;
+using Paxos.Store;
+using Paxos.Store.Codecs;
 
 namespace Paxos.Node.Tests.ClientApi.Etcd;
 
@@ -33,7 +34,7 @@ public sealed class LeaseServiceTests
         port.Role.Instead = (request, operation) =>
         {
             Assert.NotEqual(RequestKind.Write, request.Kind);
-            if (operation is Protocol.Store.ReadSliceOperation && port.Role.SlicesRead == 20)
+            if (operation is ReadSliceOperation && port.Role.SlicesRead == 20)
             {
                 port.Role.LoseViews();
             }
@@ -66,8 +67,8 @@ public sealed class LeaseServiceTests
     {
         await using var port = await EtcdPort.StartAsync();
         var names = await FillAsync(port, count: 2, nameBytes: 10);
-        var refusal = OperationResultCodec.Encode(new Protocol.Store.FailedResult(Protocol.Store.StoreError.Malformed, "It is no read."));
-        port.Role.Instead = (request, operation) => operation is Protocol.Store.TimeToLiveOperation && request.Kind != RequestKind.Write
+        var refusal = OperationResultCodec.Encode(new FailedResult(StoreError.Malformed, "It is no read."));
+        port.Role.Instead = (request, operation) => operation is TimeToLiveOperation && request.Kind != RequestKind.Write
             ? new ClientResponse(request.RequestId, ClientResponseKind.Done, refusal, "")
             : null;
 

@@ -1,7 +1,8 @@
 using Google.Protobuf;
 using Grpc.Core;
 using Paxos.Node.Protos.Etcd;
-using Paxos.Protocol.Messages;
+using Paxos.Serving.Messages;
+using Paxos.Store;
 
 namespace Paxos.Node.Tests.ClientApi.Etcd;
 
@@ -43,7 +44,7 @@ public sealed class MaintenanceServiceTests
     public async Task Space_is_free_when_a_physical_compaction_or_a_defragmentation_returns(bool isPhysical)
     {
         await using var port = await EtcdPort.StartAsync(0, "--max-txn-ops", "1000");
-        foreach (var keys in Enumerable.Range(0, 3 * Protocol.Store.StoreLimits.CompactionSliceKeys).Chunk(1_000))
+        foreach (var keys in Enumerable.Range(0, 3 * StoreLimits.CompactionSliceKeys).Chunk(1_000))
         {
             await port.Kv.TxnAsync(new() { Success = { keys.Select(key => new RequestOp { RequestPut = new() { Key = Key(key) } }) } });
         }

@@ -2,12 +2,12 @@ using Grpc.Core;
 using Grpc.Net.Client;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Time.Testing;
+using Paxos.Consensus.Reports;
 using Paxos.Node.ClientApi.Etcd.Responses;
 using Paxos.Node.ClientApi.Etcd.Watching;
 using Paxos.Node.Protos.Etcd;
 using Paxos.Node.Settings.Memory;
-using Paxos.Protocol;
-using Paxos.Protocol.Reports;
+using Paxos.Primitives;
 using static Paxos.Node.Tests.ClientApi.Etcd.EtcdPort;
 
 namespace Paxos.Node.Tests.ClientApi.Etcd;

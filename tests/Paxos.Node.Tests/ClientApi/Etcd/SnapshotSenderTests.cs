@@ -1,7 +1,7 @@
 using System.Security.Cryptography;
 using Grpc.Core;
 using Paxos.Node.Protos.Etcd;
-using Paxos.Protocol.Store;
+using Paxos.Store;
 
 namespace Paxos.Node.Tests.ClientApi.Etcd;
 

@@ -3,8 +3,8 @@ using Grpc.Core;
 using Microsoft.Extensions.DependencyInjection;
 using Paxos.Node.ClientApi.Requests;
 using Paxos.Node.Protos.Etcd;
-using Paxos.Protocol.Messages;
-using Paxos.Protocol.Store;
+using Paxos.Serving.Messages;
+using Paxos.Store;
 
 namespace Paxos.Node.Tests.ClientApi.Etcd;
 

@@ -1,6 +1,6 @@
 using Paxos.Node.ClientApi.Etcd.Responses;
 using Paxos.Node.EventLoop;
-using Paxos.Protocol.Store;
+using Paxos.Store;
 
 namespace Paxos.Node.Tests.ClientApi.Etcd;
 

@@ -1,11 +1,11 @@
 using Google.Protobuf;
 using Paxos.Node.ClientApi.Etcd;
 using Paxos.Node.Protos.Etcd;
-using Paxos.Protocol;
-using Paxos.Protocol.Store;
-using Paxos.Protocol.Store.Codecs;
-using Paxos.Protocol.Store.Engine;
-using Paxos.Protocol.Store.Views;
+using Paxos.Primitives;
+using Paxos.Store;
+using Paxos.Store.Codecs;
+using Paxos.Store.Engine;
+using Paxos.Store.Views;
 
 namespace Paxos.Node.Tests.ClientApi.Etcd;
 

@@ -1,7 +1,7 @@
 using Grpc.Core;
 using Paxos.Node.Protos.Etcd;
-using Paxos.Protocol.Messages;
-using Paxos.Protocol.Store;
+using Paxos.Serving.Messages;
+using Paxos.Store;
 using Lock = Paxos.Node.Protos.Etcd.Lock;
 
 namespace Paxos.Node.Tests.ClientApi.Etcd;

@@ -6,10 +6,10 @@ using Paxos.Node.ClientApi;
 using Paxos.Node.ClientApi.Etcd;
 using Paxos.Node.ClientApi.Etcd.Watching;
 using Paxos.Node.Protos.Etcd;
-using Paxos.Protocol;
-using Paxos.Protocol.Store;
+using Paxos.Primitives;
+using Paxos.Store;
 using Event = Paxos.Node.Protos.Etcd.Event;
-using KeyValue = Paxos.Protocol.Store.KeyValue;
+using KeyValue = Paxos.Store.KeyValue;
 
 namespace Paxos.Node.Tests.ClientApi.Etcd;
 

@@ -1,7 +1,7 @@
 using Grpc.Core;
 using Paxos.Node.ClientApi.Etcd.Watching;
 using Paxos.Node.Protos.Etcd;
-using Paxos.Protocol.Messages;
+using Paxos.Serving.Messages;
 using Event = Paxos.Node.Protos.Etcd.Event;
 using Filter = Paxos.Node.Protos.Etcd.WatchCreateRequest.Types.FilterType;
 

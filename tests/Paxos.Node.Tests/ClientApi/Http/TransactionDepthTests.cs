@@ -80,7 +80,7 @@ public sealed class TransactionDepthTests
         {
             foreach (var field in new[] { RequestOp.RequestTxnFieldNumber, TxnRequest.SuccessFieldNumber })
             {
-                var head = new Paxos.Protocol.Encoding.ByteWriter()
+                var head = new Paxos.Primitives.Encoding.ByteWriter()
                     .Varint(WireFormat.MakeTag(field, WireFormat.WireType.LengthDelimited)).Varint((ulong)reversed.Count).Finish();
                 reversed.AddRange(head.ToArray().AsEnumerable().Reverse());
             }

@@ -2,7 +2,7 @@ using System.Net;
 using System.Text;
 using Grpc.Core;
 using Paxos.Node.ClientApi.Users;
-using Paxos.Protocol.Store;
+using Paxos.Store;
 using static Paxos.Node.Tests.ClientApi.Users.SampleUsers;
 
 namespace Paxos.Node.Tests.ClientApi.Users;

@@ -4,8 +4,8 @@ using Microsoft.Extensions.Logging;
 using Paxos.Node.Protos.Etcd;
 using Paxos.Node.Telemetry.Logging;
 using Paxos.Node.Tests.ClientApi.Etcd;
-using Paxos.Protocol.Messages;
-using Paxos.Protocol.Store;
+using Paxos.Serving.Messages;
+using Paxos.Store;
 using static Paxos.Node.Tests.ClientApi.Etcd.EtcdPort;
 using static Paxos.Node.Tests.ClientApi.Users.SampleUsers;
 

@@ -4,7 +4,7 @@ using Microsoft.Extensions.Time.Testing;
 using Paxos.Node.FlowControl.Admission;
 using Paxos.Node.Network;
 using Paxos.Node.Network.Connections;
-using Paxos.Protocol.FlowControl;
+using Paxos.Serving.FlowControl;
 
 namespace Paxos.Node.Tests.FlowControl.Admission;
 

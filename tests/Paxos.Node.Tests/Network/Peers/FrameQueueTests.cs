@@ -1,9 +1,10 @@
 using System.Security.Cryptography;
+using Paxos.Consensus.Links;
+using Paxos.Consensus.Log;
+using Paxos.Consensus.Messages;
 using Paxos.Node.Network.Peers;
-using Paxos.Protocol;
-using Paxos.Protocol.Links;
-using Paxos.Protocol.Log;
-using Paxos.Protocol.Messages;
+using Paxos.Primitives;
+using Paxos.Serving.Messages;
 
 namespace Paxos.Node.Tests.Network.Peers;
 

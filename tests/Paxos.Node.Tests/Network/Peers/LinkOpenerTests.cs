@@ -1,11 +1,12 @@
 using System.Net;
 using System.Net.Sockets;
 using Paxos.Api.Network;
+using Paxos.Consensus.Messages;
 using Paxos.Node.Network.Peers;
 using Paxos.Node.Settings;
 using Paxos.Node.Tests.Cli;
-using Paxos.Protocol;
-using Paxos.Protocol.Messages;
+using Paxos.Primitives;
+using Paxos.Serving.Messages;
 
 namespace Paxos.Node.Tests.Network.Peers;
 

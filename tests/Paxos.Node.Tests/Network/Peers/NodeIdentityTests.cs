@@ -4,15 +4,16 @@ using Google.Protobuf;
 using Google.Protobuf.Reflection;
 using Grpc.Core;
 using Grpc.Net.Client;
+using Paxos.Consensus.Log;
+using Paxos.Consensus.Messages;
+using Paxos.Deployment.Certificates;
 using Paxos.Node.Network.Peers;
 using Paxos.Node.Protos;
 using Paxos.Node.Tests.Cli;
 using Paxos.Node.Tests.Processes;
-using Paxos.Operator.Api.Certificates;
+using Paxos.Primitives;
 using Paxos.Processes;
-using Paxos.Protocol;
-using Paxos.Protocol.Log;
-using Paxos.Protocol.Messages;
+using Paxos.Serving.Messages;
 
 namespace Paxos.Node.Tests.Network.Peers;
 
@@ -144,7 +145,7 @@ public sealed class NodeIdentityTests(TlsNodes nodes) : IClassFixture<TlsNodes>
         var profile = CertificateProfile.Node(Orders, "root", "client");
         using var ofNodes = nodes.Connect(client.Endpoint, profile);
         using var ofApplications = nodes.Connect(client.Endpoint, profile, nodes.Files.ClientsAuthority);
-        var append = Store.Descriptor.FindMethodByName("Append");
+        var append = Protos.Store.Descriptor.FindMethodByName("Append");
         var request = new AppendRequest { Value = ByteString.CopyFromUtf8("x") }.ToByteArray();
 
         await cluster.EnableUsersAsync();

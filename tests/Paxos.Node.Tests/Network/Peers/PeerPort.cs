@@ -13,7 +13,7 @@ using Paxos.Node.Protos;
 using Paxos.Node.Telemetry.Events;
 using Paxos.Node.Telemetry.Logging;
 using Paxos.Node.Telemetry.Metering;
-using Paxos.Protocol;
+using Paxos.Primitives;
 
 namespace Paxos.Node.Tests.Network.Peers;
 

@@ -1,6 +1,6 @@
+using Paxos.Consensus.Links;
 using Paxos.Node.Network.Peers;
 using Paxos.Node.Protos;
-using Paxos.Protocol.Links;
 
 namespace Paxos.Node.Tests.Network.Peers;
 

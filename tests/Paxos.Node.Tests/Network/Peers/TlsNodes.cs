@@ -1,7 +1,7 @@
 using Grpc.Net.Client;
 using Paxos.Administration.Security;
 using Paxos.Administration.Tls;
-using Paxos.Operator.Api.Certificates;
+using Paxos.Deployment.Certificates;
 using Paxos.Processes;
 
 namespace Paxos.Node.Tests.Network.Peers;

@@ -6,9 +6,9 @@ using System.Security.Cryptography.X509Certificates;
 using DnsClient;
 using Paxos.Administration.Security;
 using Paxos.Api.Certificates;
+using Paxos.Deployment.Certificates;
 using Paxos.Node.Network.Tls;
 using Paxos.Node.Settings;
-using Paxos.Operator.Api.Certificates;
 
 namespace Paxos.Node.Tests.Network.Tls;
 

@@ -5,6 +5,7 @@ using System.Security.Cryptography.X509Certificates;
 using System.Text;
 using Microsoft.Extensions.Logging.Abstractions;
 using Microsoft.Extensions.Time.Testing;
+using Paxos.Deployment.Certificates;
 using Paxos.Node.ClientApi.Users;
 using Paxos.Node.Network.Tls;
 using Paxos.Node.Observability.Reporting;
@@ -13,9 +14,8 @@ using Paxos.Node.Settings.Etcd;
 using Paxos.Node.Telemetry;
 using Paxos.Node.Telemetry.Logging;
 using Paxos.Node.Tests.Observability.Pages;
-using Paxos.Operator.Api.Certificates;
 using static Paxos.Node.Tests.Network.Tls.TlsFiles;
-using Pair = Paxos.Operator.Api.Certificates.CertificatePair;
+using Pair = Paxos.Deployment.Certificates.CertificatePair;
 
 namespace Paxos.Node.Tests.Network.Tls;
 

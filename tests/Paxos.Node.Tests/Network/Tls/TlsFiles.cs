@@ -1,6 +1,6 @@
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
-using Paxos.Operator.Api.Certificates;
+using Paxos.Deployment.Certificates;
 
 namespace Paxos.Node.Tests.Network.Tls;
 

@@ -1,9 +1,9 @@
 using System.Net;
+using Paxos.Consensus.Reports;
 using Paxos.Node.Protos.Etcd;
 using Paxos.Node.Tests.ClientApi.Etcd;
 using Paxos.Node.Tests.ClientApi.Http;
-using Paxos.Protocol.Health;
-using Paxos.Protocol.Reports;
+using Paxos.Serving.Health;
 
 namespace Paxos.Node.Tests.Observability.Pages;
 

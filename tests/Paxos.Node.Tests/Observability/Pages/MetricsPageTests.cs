@@ -5,7 +5,7 @@ using Paxos.Node.Observability.Pages;
 using Paxos.Node.Telemetry;
 using Paxos.Node.Telemetry.Events;
 using Paxos.Node.Telemetry.Logging;
-using Paxos.Protocol.Store;
+using Paxos.Store;
 
 namespace Paxos.Node.Tests.Observability.Pages;
 

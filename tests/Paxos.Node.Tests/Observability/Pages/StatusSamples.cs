@@ -1,7 +1,7 @@
 using Paxos.Api.Status;
+using Paxos.Consensus.Reports;
 using Paxos.Node.Telemetry;
-using Paxos.Protocol.Health;
-using Paxos.Protocol.Reports;
+using Paxos.Serving.Health;
 
 namespace Paxos.Node.Tests.Observability.Pages;
 

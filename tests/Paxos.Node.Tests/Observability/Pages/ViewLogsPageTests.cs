@@ -1,7 +1,7 @@
 using System.Globalization;
 using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Time.Testing;
-using Paxos.Protocol.Reports;
+using Paxos.Consensus.Reports;
 using PuppeteerSharp;
 
 namespace Paxos.Node.Tests.Observability.Pages;

@@ -2,9 +2,8 @@ using System.Net;
 using System.Text.Json;
 using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Time.Testing;
-using Paxos.Node.Telemetry;
-using Paxos.Protocol.Health;
-using Paxos.Protocol.Reports;
+using Paxos.Consensus.Reports;
+using Paxos.Serving.Health;
 
 namespace Paxos.Node.Tests.Observability.Pages;
 

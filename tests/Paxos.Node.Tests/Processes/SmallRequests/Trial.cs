@@ -2,7 +2,6 @@ using System.Diagnostics;
 using Grpc.Core;
 using Paxos.Node.Protos.Etcd;
 using Paxos.Node.Tests.Released;
-using Paxos.Processes;
 using Xunit.Abstractions;
 using Xunit.Sdk;
 

@@ -1,6 +1,7 @@
+using Paxos.Consensus.Reports;
 using Paxos.Node.Settings.Memory;
-using Paxos.Protocol;
-using Paxos.Protocol.Reports;
+using Paxos.Primitives;
+using Paxos.Serving;
 
 namespace Paxos.Node.Tests.Settings.Memory;
 

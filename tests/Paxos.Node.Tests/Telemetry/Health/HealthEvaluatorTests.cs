@@ -1,8 +1,8 @@
+using Paxos.Consensus.Gossip;
 using Paxos.Node.Telemetry;
-using Paxos.Protocol;
-using Paxos.Protocol.FlowControl;
-using Paxos.Protocol.Gossip;
-using Paxos.Protocol.Health;
+using Paxos.Primitives;
+using Paxos.Serving.FlowControl;
+using Paxos.Serving.Health;
 using Paxos.Testing.Roles;
 
 namespace Paxos.Node.Tests.Telemetry.Health;

@@ -1,7 +1,7 @@
+using Paxos.Consensus.Reports;
 using Paxos.Node.Telemetry.Events;
-using Paxos.Protocol.Health;
-using Paxos.Protocol.Reports;
-using Paxos.Protocol.Store;
+using Paxos.Primitives.Modes;
+using Paxos.Serving.Health;
 
 namespace Paxos.Node.Tests.Telemetry.Health;
 

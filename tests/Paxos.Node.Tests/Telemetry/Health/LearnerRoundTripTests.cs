@@ -1,7 +1,7 @@
+using Paxos.Consensus.Gossip;
 using Paxos.Node.Telemetry.Health;
 using Paxos.Node.Telemetry.Metering;
-using Paxos.Protocol;
-using Paxos.Protocol.Gossip;
+using Paxos.Primitives;
 using Paxos.Testing.Roles;
 
 namespace Paxos.Node.Tests.Telemetry.Health;

@@ -1,7 +1,7 @@
+using Paxos.Consensus.Reports;
 using Paxos.Node.Telemetry.Health;
 using Paxos.Node.Tests.Observability.Pages;
-using Paxos.Protocol.Health;
-using Paxos.Protocol.Reports;
+using Paxos.Serving.Health;
 
 namespace Paxos.Node.Tests.Telemetry.Health;
 

@@ -1,6 +1,6 @@
-using Paxos.Protocol;
-using Paxos.Protocol.Gossip;
-using Paxos.Protocol.Health;
+using Paxos.Consensus.Gossip;
+using Paxos.Primitives;
+using Paxos.Serving.Health;
 using Paxos.Testing.Roles;
 
 namespace Paxos.Node.Tests.Telemetry.Health;

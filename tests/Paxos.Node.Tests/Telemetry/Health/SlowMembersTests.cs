@@ -1,7 +1,7 @@
+using Paxos.Consensus.Reports;
 using Paxos.Node.Observability.Reporting;
-using Paxos.Protocol;
-using Paxos.Protocol.Health;
-using Paxos.Protocol.Reports;
+using Paxos.Primitives;
+using Paxos.Serving.Health;
 
 namespace Paxos.Node.Tests.Telemetry.Health;
 

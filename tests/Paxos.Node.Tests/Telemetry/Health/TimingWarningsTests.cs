@@ -1,4 +1,4 @@
-using Paxos.Protocol.Health;
+using Paxos.Serving.Health;
 
 namespace Paxos.Node.Tests.Telemetry.Health;
 

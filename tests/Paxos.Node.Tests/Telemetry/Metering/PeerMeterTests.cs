@@ -1,7 +1,7 @@
 using Microsoft.Extensions.Time.Testing;
+using Paxos.Consensus.Gossip;
 using Paxos.Node.Telemetry.Metering;
-using Paxos.Protocol;
-using Paxos.Protocol.Gossip;
+using Paxos.Primitives;
 
 namespace Paxos.Node.Tests.Telemetry.Metering;
 

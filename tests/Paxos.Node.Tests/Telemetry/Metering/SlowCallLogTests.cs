@@ -12,7 +12,7 @@ using Paxos.Node.Settings.Memory;
 using Paxos.Node.Telemetry.Logging;
 using Paxos.Node.Tests.ClientApi.Etcd;
 using Paxos.Node.Tests.ClientApi.Users;
-using Paxos.Protocol.Store;
+using Paxos.Store;
 using static Paxos.Node.Tests.ClientApi.Etcd.EtcdPort;
 
 namespace Paxos.Node.Tests.Telemetry.Metering;

@@ -1,6 +1,7 @@
-using Paxos.Protocol.FlowControl;
-using Paxos.Protocol.Replicating;
-using Paxos.Protocol.Store;
+using Paxos.Primitives.Modes;
+using Paxos.Replication;
+using Paxos.Store;
+using Paxos.Store.Capacity;
 
 namespace Paxos.Simulator.Lifecycle.Drills;
 

@@ -1,6 +1,7 @@
-using Paxos.Protocol.Messages;
-using Paxos.Protocol.Replicating;
-using Paxos.Protocol.Store;
+using Paxos.Primitives.Modes;
+using Paxos.Replication;
+using Paxos.Serving.Messages;
+using Paxos.Store;
 
 namespace Paxos.Simulator.Lifecycle.Drills;
 

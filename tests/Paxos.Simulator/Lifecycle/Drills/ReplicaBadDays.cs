@@ -1,4 +1,5 @@
-using Paxos.Protocol.Store;
+using Paxos.Primitives.Modes;
+using Paxos.Store;
 
 namespace Paxos.Simulator.Lifecycle.Drills;
 

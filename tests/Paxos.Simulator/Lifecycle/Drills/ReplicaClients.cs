@@ -1,6 +1,5 @@
 using System.Text;
-using Paxos.Protocol.Store;
-using Paxos.Protocol.Store.Engine;
+using Paxos.Store;
 
 namespace Paxos.Simulator.Lifecycle.Drills;
 

@@ -1,5 +1,6 @@
-using Paxos.Protocol.Store;
-using Paxos.Protocol.Store.Engine;
+using Paxos.Primitives.Modes;
+using Paxos.Store;
+using Paxos.Store.Engine;
 using Paxos.Testing.Store;
 
 namespace Paxos.Simulator.Lifecycle.Drills;

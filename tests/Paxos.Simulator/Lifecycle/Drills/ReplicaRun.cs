@@ -1,7 +1,7 @@
-using Paxos.Protocol.Replicating;
-using Paxos.Protocol.Store;
+using Paxos.Replication;
 using Paxos.Simulator.Features;
 using Paxos.Simulator.Running;
+using Paxos.Store;
 
 namespace Paxos.Simulator.Lifecycle.Drills;
 

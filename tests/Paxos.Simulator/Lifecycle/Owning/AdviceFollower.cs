@@ -1,6 +1,6 @@
-using Paxos.Protocol.Lifecycle;
-using Paxos.Protocol.Replicating;
-using Paxos.Protocol.Store;
+using Paxos.Consensus.Starting;
+using Paxos.Primitives.Modes;
+using Paxos.Replication;
 using Paxos.Simulator.Features;
 
 namespace Paxos.Simulator.Lifecycle.Owning;

@@ -1,4 +1,4 @@
-using Paxos.Protocol.Lifecycle;
+using Paxos.Consensus.Starting;
 using Paxos.Simulator.Features;
 
 namespace Paxos.Simulator.Lifecycle.Owning;

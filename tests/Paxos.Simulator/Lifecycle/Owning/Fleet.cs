@@ -1,5 +1,5 @@
-using Paxos.Protocol;
-using Paxos.Protocol.Store;
+using Paxos.Primitives;
+using Paxos.Primitives.Modes;
 
 namespace Paxos.Simulator.Lifecycle.Owning;
 

@@ -1,4 +1,4 @@
-using Paxos.Protocol.Store;
+using Paxos.Primitives.Modes;
 using Paxos.Simulator.Features;
 
 namespace Paxos.Simulator.Lifecycle.Owning;

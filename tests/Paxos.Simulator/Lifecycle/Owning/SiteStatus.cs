@@ -1,8 +1,8 @@
 using System.Text.RegularExpressions;
 using Paxos.Backup.Format;
-using Paxos.Protocol.Lifecycle;
-using Paxos.Protocol.Replicating;
-using Paxos.Protocol.Store;
+using Paxos.Consensus.Starting;
+using Paxos.Primitives.Modes;
+using Paxos.Replication;
 
 namespace Paxos.Simulator.Lifecycle.Owning;
 

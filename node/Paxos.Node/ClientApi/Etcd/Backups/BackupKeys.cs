@@ -2,7 +2,7 @@ using Google.Protobuf;
 using Paxos.Api.Backups;
 using Paxos.Backup.Etcd;
 using Paxos.Node.ClientApi.Etcd.Responses;
-using Paxos.Protocol.Store;
+using Paxos.Store;
 using Event = Paxos.Node.Protos.Etcd.Event;
 
 namespace Paxos.Node.ClientApi.Etcd.Backups;

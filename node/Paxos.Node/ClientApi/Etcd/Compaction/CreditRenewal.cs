@@ -1,9 +1,9 @@
 using Paxos.Node.ClientApi.Users;
 using Paxos.Node.FlowControl;
 using Paxos.Node.Settings;
-using Paxos.Protocol.FlowControl;
-using Paxos.Protocol.Messages;
-using Paxos.Protocol.Store;
+using Paxos.Serving.Messages;
+using Paxos.Store;
+using Paxos.Store.Capacity;
 
 namespace Paxos.Node.ClientApi.Etcd.Compaction;
 

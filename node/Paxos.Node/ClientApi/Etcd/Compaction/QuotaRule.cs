@@ -1,5 +1,5 @@
-using Paxos.Protocol.Store;
-using Paxos.Protocol.Store.Engine;
+using Paxos.Store;
+using Paxos.Store.Engine;
 
 namespace Paxos.Node.ClientApi.Etcd.Compaction;
 

@@ -4,10 +4,10 @@ using Paxos.Node.ClientApi.Users;
 using Paxos.Node.EventLoop;
 using Paxos.Node.Settings;
 using Paxos.Node.Telemetry;
-using Paxos.Protocol;
-using Paxos.Protocol.Messages;
-using Paxos.Protocol.Store;
-using Paxos.Protocol.Store.Engine;
+using Paxos.Primitives;
+using Paxos.Serving.Messages;
+using Paxos.Store;
+using Paxos.Store.Engine;
 
 namespace Paxos.Node.ClientApi.Etcd.Compaction;
 

@@ -2,9 +2,9 @@ using Google.Protobuf;
 using Grpc.Core;
 using Paxos.Node.ClientApi.Users;
 using Paxos.Node.Protos.Etcd;
-using Paxos.Protocol.Messages;
-using Paxos.Protocol.Store;
-using Paxos.Protocol.Store.Views;
+using Paxos.Serving.Messages;
+using Paxos.Store;
+using Paxos.Store.Views;
 
 namespace Paxos.Node.ClientApi.Etcd.Responses;
 

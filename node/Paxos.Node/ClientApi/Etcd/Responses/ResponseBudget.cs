@@ -5,8 +5,8 @@ using Paxos.Node.Network;
 using Paxos.Node.Network.Connections;
 using Paxos.Node.Settings.Memory;
 using Paxos.Node.Telemetry.Metering;
-using Paxos.Protocol.FlowControl;
-using Paxos.Protocol.Store;
+using Paxos.Serving.FlowControl;
+using Paxos.Store;
 
 namespace Paxos.Node.ClientApi.Etcd.Responses;
 

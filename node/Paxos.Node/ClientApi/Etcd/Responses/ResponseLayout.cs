@@ -1,8 +1,8 @@
 using System.Security.Cryptography;
 using System.Text;
 using Google.Protobuf;
-using Paxos.Protocol.Encoding;
-using KeyValue = Paxos.Protocol.Store.KeyValue;
+using Paxos.Primitives.Encoding;
+using KeyValue = Paxos.Store.KeyValue;
 
 namespace Paxos.Node.ClientApi.Etcd.Responses;
 

@@ -5,7 +5,7 @@ using Grpc.Core;
 using Paxos.Node.Network;
 using Paxos.Node.Network.Connections;
 using Paxos.Node.Protos.Etcd;
-using Paxos.Protocol.Encoding;
+using Paxos.Primitives.Encoding;
 
 namespace Paxos.Node.ClientApi.Etcd.Responses;
 

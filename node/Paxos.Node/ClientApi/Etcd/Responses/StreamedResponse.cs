@@ -2,8 +2,8 @@ using System.Buffers;
 using Grpc.Core;
 using Paxos.Node.EventLoop;
 using Paxos.Node.Telemetry.Metering;
-using Paxos.Protocol.Encoding;
-using Paxos.Protocol.Store;
+using Paxos.Primitives.Encoding;
+using Paxos.Store;
 
 namespace Paxos.Node.ClientApi.Etcd.Responses;
 

@@ -3,8 +3,8 @@ using Paxos.Node.ClientApi.Requests;
 using Paxos.Node.ClientApi.Traffic;
 using Paxos.Node.ClientApi.Users;
 using Paxos.Node.FlowControl;
-using Paxos.Protocol.Messages;
-using Paxos.Protocol.Store;
+using Paxos.Serving.Messages;
+using Paxos.Store;
 
 namespace Paxos.Node.ClientApi.Etcd.Responses;
 

@@ -6,8 +6,8 @@ using Paxos.Node.ClientApi.Users;
 using Paxos.Node.Protos.Etcd;
 using Paxos.Node.Settings;
 using Paxos.Node.Telemetry.Metering;
-using Paxos.Protocol.Messages;
-using Paxos.Protocol.Store;
+using Paxos.Serving.Messages;
+using Paxos.Store;
 
 namespace Paxos.Node.ClientApi.Etcd.Services;
 

@@ -5,8 +5,8 @@ using Paxos.Node.Network;
 using Paxos.Node.Protos;
 using Paxos.Node.Protos.Etcd;
 using Paxos.Node.Settings;
-using Paxos.Protocol.Messages;
-using Paxos.Protocol.Store;
+using Paxos.Serving.Messages;
+using Paxos.Store;
 
 namespace Paxos.Node.ClientApi.Etcd.Services;
 

@@ -4,9 +4,9 @@ using Paxos.Node.ClientApi.Etcd.Responses;
 using Paxos.Node.ClientApi.Etcd.Watching;
 using Paxos.Node.ClientApi.Users;
 using Paxos.Node.Protos.Etcd;
-using Paxos.Protocol.Messages;
-using Paxos.Protocol.Store;
-using Entry = Paxos.Protocol.Store.KeyValue;
+using Paxos.Serving.Messages;
+using Paxos.Store;
+using Entry = Paxos.Store.KeyValue;
 
 namespace Paxos.Node.ClientApi.Etcd.Services;
 

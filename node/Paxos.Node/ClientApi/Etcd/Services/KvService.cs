@@ -4,8 +4,8 @@ using Paxos.Node.ClientApi.Etcd.Responses;
 using Paxos.Node.Network;
 using Paxos.Node.Protos.Etcd;
 using Paxos.Node.Settings;
-using Paxos.Protocol.Messages;
-using Paxos.Protocol.Store;
+using Paxos.Serving.Messages;
+using Paxos.Store;
 
 namespace Paxos.Node.ClientApi.Etcd.Services;
 

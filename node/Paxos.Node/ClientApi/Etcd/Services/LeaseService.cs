@@ -4,9 +4,9 @@ using Paxos.Node.ClientApi.Users;
 using Paxos.Node.Disk.Linux;
 using Paxos.Node.Network.Connections;
 using Paxos.Node.Protos.Etcd;
-using Paxos.Protocol.FlowControl;
-using Paxos.Protocol.Messages;
-using Paxos.Protocol.Store;
+using Paxos.Serving.FlowControl;
+using Paxos.Serving.Messages;
+using Paxos.Store;
 
 namespace Paxos.Node.ClientApi.Etcd.Services;
 

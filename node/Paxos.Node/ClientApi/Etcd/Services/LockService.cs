@@ -3,8 +3,8 @@ using Grpc.Core;
 using Paxos.Node.ClientApi.Etcd.Watching;
 using Paxos.Node.ClientApi.Users;
 using Paxos.Node.Protos.Etcd;
-using Paxos.Protocol.Messages;
-using Paxos.Protocol.Store;
+using Paxos.Serving.Messages;
+using Paxos.Store;
 
 namespace Paxos.Node.ClientApi.Etcd.Services;
 

@@ -6,10 +6,10 @@ using Paxos.Node.ClientApi.Users;
 using Paxos.Node.Protos.Etcd;
 using Paxos.Node.Settings;
 using Paxos.Node.Telemetry;
-using Paxos.Protocol.FlowControl;
-using Paxos.Protocol.Messages;
-using Paxos.Protocol.Store;
-using Paxos.Protocol.Store.Values;
+using Paxos.Serving.Messages;
+using Paxos.Store;
+using Paxos.Store.Capacity;
+using Paxos.Store.Values;
 using Action = Paxos.Node.Protos.Etcd.AlarmRequest.Types.AlarmAction;
 
 namespace Paxos.Node.ClientApi.Etcd.Services;

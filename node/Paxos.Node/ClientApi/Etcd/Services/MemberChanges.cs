@@ -1,9 +1,9 @@
 using Grpc.Core;
+using Paxos.Consensus.Messages;
 using Paxos.Node.ClientApi.Reconfiguring;
 using Paxos.Node.ClientApi.Requests;
 using Paxos.Node.Protos;
 using Paxos.Node.Telemetry;
-using Paxos.Protocol.Messages;
 
 namespace Paxos.Node.ClientApi.Etcd.Services;
 

@@ -1,5 +1,5 @@
 using Paxos.Node.Network.Connections;
-using Paxos.Protocol.FlowControl;
+using Paxos.Serving.FlowControl;
 
 namespace Paxos.Node.ClientApi.Etcd.Services;
 

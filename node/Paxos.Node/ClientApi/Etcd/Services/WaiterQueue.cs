@@ -4,10 +4,10 @@ using Google.Protobuf;
 using Grpc.Core;
 using Paxos.Node.ClientApi.Etcd.Watching;
 using Paxos.Node.ClientApi.Users;
-using Paxos.Protocol.Messages;
-using Paxos.Protocol.Store;
-using Paxos.Protocol.Watching;
-using Entry = Paxos.Protocol.Store.KeyValue;
+using Paxos.Serving.Messages;
+using Paxos.Serving.Watching;
+using Paxos.Store;
+using Entry = Paxos.Store.KeyValue;
 
 namespace Paxos.Node.ClientApi.Etcd.Services;
 

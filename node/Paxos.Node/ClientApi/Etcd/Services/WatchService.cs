@@ -4,8 +4,8 @@ using Paxos.Node.ClientApi.Etcd.Watching;
 using Paxos.Node.ClientApi.Users;
 using Paxos.Node.Network.Connections;
 using Paxos.Node.Protos.Etcd;
-using Paxos.Protocol.FlowControl;
-using Paxos.Protocol.Watching;
+using Paxos.Serving.FlowControl;
+using Paxos.Serving.Watching;
 
 namespace Paxos.Node.ClientApi.Etcd.Services;
 

@@ -1,7 +1,7 @@
 using System.Buffers;
 using System.Buffers.Text;
-using Paxos.Protocol.Store;
-using Paxos.Protocol.Watching;
+using Paxos.Serving.Watching;
+using Paxos.Store;
 
 namespace Paxos.Node.ClientApi.Etcd.Watching;
 

@@ -1,5 +1,5 @@
 using System.Buffers.Text;
-using Paxos.Protocol.Store;
+using Paxos.Store;
 
 namespace Paxos.Node.ClientApi.Etcd.Watching;
 

@@ -1,5 +1,5 @@
 using Google.Protobuf;
-using Paxos.Protocol.Store;
+using Paxos.Store;
 using Event = Paxos.Node.Protos.Etcd.Event;
 using Pair = Paxos.Node.Protos.Etcd.KeyValue;
 

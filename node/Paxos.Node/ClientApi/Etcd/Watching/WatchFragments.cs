@@ -1,5 +1,5 @@
 using Paxos.Node.Network.Connections;
-using Paxos.Protocol.Store;
+using Paxos.Store;
 
 namespace Paxos.Node.ClientApi.Etcd.Watching;
 

@@ -1,7 +1,8 @@
 using Grpc.Core;
 using Paxos.Node.ClientApi.Users;
-using Paxos.Protocol.Messages;
-using Paxos.Protocol.Store;
+using Paxos.Primitives.Modes;
+using Paxos.Serving.Messages;
+using Paxos.Store;
 
 namespace Paxos.Node.ClientApi.Etcd.Watching;
 

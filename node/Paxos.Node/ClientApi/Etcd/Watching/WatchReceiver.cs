@@ -2,9 +2,9 @@ using Grpc.Core;
 using Paxos.Node.ClientApi.Users;
 using Paxos.Node.Network.Connections;
 using Paxos.Node.Protos.Etcd;
-using Paxos.Protocol.FlowControl;
-using Paxos.Protocol.Store;
-using Paxos.Protocol.Watching;
+using Paxos.Serving.FlowControl;
+using Paxos.Serving.Watching;
+using Paxos.Store;
 using Filter = Paxos.Node.Protos.Etcd.WatchCreateRequest.Types.FilterType;
 
 namespace Paxos.Node.ClientApi.Etcd.Watching;

@@ -6,9 +6,9 @@ using Paxos.Node.EventLoop;
 using Paxos.Node.Network.Connections;
 using Paxos.Node.Settings;
 using Paxos.Node.Settings.Memory;
-using Paxos.Protocol;
-using Paxos.Protocol.FlowControl;
-using Paxos.Protocol.Watching;
+using Paxos.Primitives;
+using Paxos.Serving.FlowControl;
+using Paxos.Serving.Watching;
 
 namespace Paxos.Node.ClientApi.Etcd.Watching;
 

@@ -1,8 +1,8 @@
 using Grpc.Core;
 using Paxos.Node.ClientApi.Etcd.Responses;
 using Paxos.Node.Protos.Etcd;
-using Paxos.Protocol.Store;
-using Paxos.Protocol.Watching;
+using Paxos.Serving.Watching;
+using Paxos.Store;
 
 namespace Paxos.Node.ClientApi.Etcd.Watching;
 

@@ -1,7 +1,7 @@
 using System.Runtime.CompilerServices;
 using System.Threading.Channels;
 using Paxos.Node.ClientApi.Users;
-using Paxos.Protocol.Watching;
+using Paxos.Serving.Watching;
 
 namespace Paxos.Node.ClientApi.Etcd.Watching;
 

@@ -1,0 +1,40 @@
+using Paxos.Primitives.Modes;
+using Paxos.Replication;
+using Paxos.Store;
+
+namespace Paxos.Serving.Lifecycle;
+
+/// <summary>
+/// Plans the setting <c>initial-root-password-file</c>. Each step follows from the store alone, so that several nodes can take them at
+/// once, and one continues where another has died.
+/// </summary>
+/// <param name="PasswordHash">The hash of the setting's password.</param>
+/// <param name="TokenKey">A new random key.</param>
+public sealed record InitialRoot(ReadOnlyMemory<byte> PasswordHash, ReadOnlyMemory<byte> TokenKey)
+{
+    /// <param name="root">The store's user root, if it has one.</param>
+    /// <param name="hasPassword">Whether that user has the setting's password.</param>
+    /// <returns>The next command; null if nothing is left to do.</returns>
+    public Operation? Plan(ClusterMode mode, ReplicaState replica, AccessState access, User? root, bool hasPassword)
+    {
+        var owner = ModeRules.Of(mode).Users;
+        if (access.IsEnabled)
+        {
+            // Nobody could promote a standby that was locked before it had its source's root.
+            var added = new User(AccessTable.Root, PasswordHash, Stamp: 0, [AccessTable.Root]);
+            return owner == UserOwner.Source && replica.Fault is null && root is not { IsRoot: true }
+                ? LoginLock.Create(TokenKey, added) with { Epoch = replica.Epoch }
+                : null;
+        }
+
+        // A promoted replica keeps its source's choice. Stamp shows that nothing but these steps has followed root's creation, so
+        // 'auth disable' lasts.
+        return owner != UserOwner.Cluster || replica.Epoch > 0 ? null : root switch
+        {
+            null => new AddUserOperation(AccessTable.Root, PasswordHash),
+            { IsRoot: false } when hasPassword && access.Revision == root.Stamp => new GrantRoleOperation(root.Name, AccessTable.Root),
+            { IsRoot: true } when hasPassword && access.Revision == root.Stamp + 1 => new EnableAuthOperation(TokenKey),
+            _ => null,
+        };
+    }
+}
