@@ -111,7 +111,7 @@ program_sources() {
         printf '%s\n' cli swarm/Paxos.Swarm{,.Rollout} node/Paxos.{Api,Backup,Primitives,Consensus,Store,Replication,Serving}
         printf '%s\n' operator/Paxos.{Administration,Deployment,Operator.Planning,Kubernetes}
         ;;
-      paxos-operator) printf '%s\n' operator node/Paxos.Api ;;
+      paxos-operator) printf '%s\n' operator node/Paxos.{Api,Primitives} ;;
     esac
   done
 }

@@ -1,4 +1,5 @@
 using Paxos.Consensus;
+using Paxos.Consensus.Starting;
 using Paxos.Store;
 using Paxos.Store.Work;
 
@@ -8,7 +9,7 @@ namespace Paxos.Serving;
 public sealed record ProtocolOptions : ConsensusOptions
 {
     /// <summary>What a learner has its host read before it serves a blank store.</summary>
-    public Paxos.Consensus.Starting.StartReading StartReading { get; init; }
+    public StartReading StartReading { get; init; }
 
     /// <summary>A learner waits for a missing slot this long before it requests it, because it may only be late. Default 20.</summary>
     public int MissingSlotDelayMilliseconds { get; init; } = 20;

@@ -1,3 +1,4 @@
+using Paxos.Consensus.Gossip;
 using Paxos.Consensus.Gossip.Swim;
 using Paxos.Consensus.Log;
 using Paxos.Consensus.Nodes;
@@ -27,7 +28,7 @@ public sealed record ServingContext(
     /// The recent round trip to a member's learner, measured by the host (the I/O layer) because ticks are too coarse for it. It returns
     /// null if that is unknown or the learner is not ready. Without it, a client node chooses its learner by name alone.
     /// </summary>
-    public Func<Paxos.Consensus.Gossip.Member, TimeSpan?>? ReadLearnerRoundTrip { get; init; }
+    public Func<Member, TimeSpan?>? ReadLearnerRoundTrip { get; init; }
 
     /// <summary>The same object for all roles of the process.</summary>
     public LocalStore LocalStore { get; init; } = new();

@@ -1,5 +1,6 @@
 using System.Reflection;
 using Paxos.Consensus.Roles;
+using Paxos.Testing.Roles;
 
 namespace Paxos.Simulator.Tests;
 
@@ -13,13 +14,13 @@ public sealed class ShippedAssemblyTests
     [InlineData("ReleaseAtOnce")]
     public void The_core_that_is_shipped_has_no_trace_of_planted_bugs(string word)
     {
-        Assert.False(AssemblyText.Contains(typeof(Acceptor).Assembly.Location, word));
+        Assert.DoesNotContain(CoreTypes.Assemblies, assembly => AssemblyText.Contains(assembly.Location, word));
     }
 
     [Fact]
     public void The_shipped_core_has_no_type_for_them()
     {
-        var types = typeof(Acceptor).Assembly.GetTypes();
+        var types = CoreTypes.All.ToList();
 
         Assert.DoesNotContain(types, type => type.Name.Contains("Planted", StringComparison.Ordinal));
     }

@@ -1,5 +1,6 @@
 using Paxos.Consensus.Log;
 using Paxos.Consensus.Messages;
+using Paxos.Consensus.Starting;
 using Paxos.Disk;
 using Paxos.Primitives;
 using Paxos.Serving;
@@ -80,7 +81,7 @@ internal sealed class World
     public Dictionary<string, Func<LoadOrigin, Message>> Origins { get; } = [];
 
     /// <summary>What the hosts in <see cref="Origins"/> read.</summary>
-    public Paxos.Consensus.Starting.StartReading StartReading { get; set; } = Paxos.Consensus.Starting.StartReading.RestoreSource;
+    public StartReading StartReading { get; set; } = StartReading.RestoreSource;
 
     /// <summary>Selects messages that are lost, even within a process; null for none.</summary>
     public Func<Envelope, bool>? Swallows { get; set; }

@@ -53,12 +53,12 @@ public static class LogFields
     public static Configuration? Configuration(this ref ByteReader reader)
     {
         var bytes = reader.Bytes();
-        return bytes.IsEmpty ? null : Paxos.Consensus.Log.Configuration.Decode(bytes);
+        return bytes.IsEmpty ? null : Log.Configuration.Decode(bytes);
     }
 
     public static ByteWriter Batch(this ByteWriter writer, Batch batch) => writer.ImmutableBytes(batch.Bytes);
 
-    public static Batch Batch(this ref ByteReader reader) => Paxos.Consensus.Log.Batch.Decode(reader.Bytes());
+    public static Batch Batch(this ref ByteReader reader) => Log.Batch.Decode(reader.Bytes());
 
     public static ByteWriter Batches(this ByteWriter writer, IReadOnlyList<Batch> batches) =>
         writer.List(batches, static (writer, batch) => writer.Batch(batch));

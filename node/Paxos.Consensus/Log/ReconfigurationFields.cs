@@ -12,7 +12,7 @@ public static class ReconfigurationFields
         writer.Configuration(configurations.Newest).Configuration(configurations.Previous);
 
     public static Configurations Configurations(this ref ByteReader reader) =>
-        Paxos.Consensus.Log.Configurations.Checked(reader.Configuration(), reader.Configuration());
+        Log.Configurations.Checked(reader.Configuration(), reader.Configuration());
 
     internal static ChangeAcceptors Change(this ref ByteReader reader) => reader.Configurations() is { Previous: { } from, Newest: var to }
         ? new ChangeAcceptors(from, to)
@@ -35,7 +35,7 @@ public static class ReconfigurationFields
 
     /// <summary>Reads the configuration before <paramref name="newest"/>, if there is one.</summary>
     public static Configuration? TrailingPrevious(this ref ByteReader reader, Configuration? newest) =>
-        newest is { Epoch: > 0 } ? Paxos.Consensus.Log.Configurations.Checked(newest, reader.Configuration()).Previous : null;
+        newest is { Epoch: > 0 } ? Log.Configurations.Checked(newest, reader.Configuration()).Previous : null;
 
     /// <summary>Writes the reconfiguration state. <c>StartedIn</c> is the slot in which the newest set of acceptors took effect.</summary>
     public static ByteWriter TrailingState(this ByteWriter writer, ReconfigurationState state) => state switch

@@ -16,7 +16,7 @@ internal interface INodeStatusSource
 {
     /// <summary>
     /// The newest status. May be read from any thread, often, and never blocks: the node publishes an immutable record at least once a
-    /// second, also when nothing has changed (see <see cref="NodeStatus.ReportedAt"/>).
+    /// second, also when nothing has changed.
     /// </summary>
     public NodeStatus Current { get; }
 

@@ -28,7 +28,7 @@ public readonly record struct ClusterVersion(byte Major, byte Minor) : IComparab
 
     /// <summary>The newest that a program such as <c>0.8.1-rc.1</c> knows; null if the text is no version.</summary>
     public static ClusterVersion? OfProgram(string text) =>
-        Version.TryParse(text.Split('-', '+')[0], out var it) && it is { Major: <= byte.MaxValue, Minor: <= byte.MaxValue }
+        VersionText.ParseMinor(text) is { Major: <= byte.MaxValue, Minor: <= byte.MaxValue } it
             ? new((byte)it.Major, (byte)it.Minor)
             : null;
 

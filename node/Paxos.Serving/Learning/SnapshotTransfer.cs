@@ -75,8 +75,27 @@ internal sealed class SnapshotTransfer(
         }
     }
 
+    /// <returns>False if the message is neither an offer, nor a request for one or for a chunk.</returns>
+    public bool TryHandle(NodeId from, Message message)
+    {
+        switch (message)
+        {
+            case OfferRequest request:
+                OnOfferRequest(from, request);
+                return true;
+            case OfferResponse response:
+                OnOfferResponse(from, response);
+                return true;
+            case ChunkRequest request:
+                OnChunkRequest(from, request);
+                return true;
+            default:
+                return false;
+        }
+    }
+
     /// <summary>Offers the newest durable snapshot to a learner that lacks slots in it.</summary>
-    public void OnOfferRequest(NodeId from, OfferRequest request)
+    private void OnOfferRequest(NodeId from, OfferRequest request)
     {
         if (writer.Intact is { } ownSnapshot && ownSnapshot.Slot > request.Above)
         {
@@ -91,7 +110,7 @@ internal sealed class SnapshotTransfer(
     }
 
     /// <summary>Starts to fetch the offered snapshot, or adds a source to one that is being fetched.</summary>
-    public void OnOfferResponse(NodeId from, OfferResponse offer)
+    private void OnOfferResponse(NodeId from, OfferResponse offer)
     {
         SnapshotManifest manifest;
         try
@@ -124,7 +143,7 @@ internal sealed class SnapshotTransfer(
     }
 
     /// <summary>Reads a chunk for another learner. Over the limit a request is dropped, and the other learner retries.</summary>
-    public void OnChunkRequest(NodeId from, ChunkRequest request)
+    private void OnChunkRequest(NodeId from, ChunkRequest request)
     {
         if (pendingChunkReads < node.Options.ChunkReadsMax)
         {

@@ -450,15 +450,6 @@ public sealed class Learner : ServingNode
             case SnapshotStatusRequest request:
                 snapshots.OnStatusRequest(from, request, identity!.Disk, transfer.NeedsSnapshot || IsFarBehind);
                 break;
-            case OfferRequest request:
-                transfer.OnOfferRequest(from, request);
-                break;
-            case OfferResponse response:
-                transfer.OnOfferResponse(from, response);
-                break;
-            case ChunkRequest request:
-                transfer.OnChunkRequest(from, request);
-                break;
             case ChunkResponse response:
                 if (transfer.OnChunkResponse(from, response) is { } restored)
                 {
@@ -466,14 +457,12 @@ public sealed class Learner : ServingNode
                 }
 
                 break;
-            case ValuesRequest request:
-                values.OnRequest(from, request);
-                break;
-            case ValuesResponse response:
-                values.OnResponse(response);
-                break;
             default:
-                clients.OnMessage(from, message);
+                if (!transfer.TryHandle(from, message) && !values.TryHandle(from, message))
+                {
+                    clients.OnMessage(from, message);
+                }
+
                 break;
         }
     }

@@ -1,8 +1,11 @@
+using System.Diagnostics.CodeAnalysis;
+
 namespace Paxos.Administration.Failures;
 
 /// <summary>Ends a command with a message on standard error and an exit code.</summary>
 /// <param name="exitCode">One of <see cref="PaxosctlExitCode"/>.</param>
 /// <param name="message">One line with the value and the rule. Further lines only quote a log.</param>
+[SuppressMessage("Naming", "CA1710", Justification = "It is the outcome of a command, and reads so where it is thrown.")]
 public class CommandFailure(int exitCode, string message) : Exception(message)
 {
     public int ExitCode { get; } = exitCode;

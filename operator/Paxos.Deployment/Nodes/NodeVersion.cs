@@ -1,5 +1,5 @@
-using Paxos.Api.Text;
 using Paxos.Deployment.Resource;
+using Paxos.Primitives;
 
 namespace Paxos.Deployment.Nodes;
 

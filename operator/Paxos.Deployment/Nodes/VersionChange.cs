@@ -1,4 +1,4 @@
-using Paxos.Api.Text;
+using Paxos.Primitives;
 
 namespace Paxos.Deployment.Nodes;
 

@@ -15,36 +15,18 @@ namespace Paxos.Deployment.Resource;
 public sealed partial class StatusJson : JsonSerializerContext
 {
     /// <summary>Returns the status as JSON. Equal statuses give equal strings, so that only changes are written.</summary>
-    public static JsonObject Write(ClusterStatus status)
-    {
-        var written = JsonSerializer.SerializeToNode(status, Default.ClusterStatus)!.AsObject();
-        if (status.Recovery is { } recovery)
-        {
-            written["recovery"] = JsonSerializer.SerializeToNode(recovery, InternalStatusJson.Default.RecoveryStatus);
-        }
-
-        return written;
-    }
+    public static JsonObject Write(ClusterStatus status) => JsonSerializer.SerializeToNode(status, Default.ClusterStatus)!.AsObject();
 
     /// <summary>Reads a status. Fields of later versions are ignored.</summary>
     /// <exception cref="JsonException">The JSON does not match the status schema.</exception>
     public static ClusterStatus Read(JsonNode? status)
     {
         var read = status?.Deserialize(Default.ClusterStatus) ?? new ClusterStatus();
-        var recovery = status?["recovery"]?.Deserialize(InternalStatusJson.Default.RecoveryStatus);
 
         // The generated reader sets missing init-only properties to null, whatever their initializer says.
-        return read with { Members = read.Members ?? [], Conditions = read.Conditions ?? [], Recovery = recovery };
+        return read with { Members = read.Members ?? [], Conditions = read.Conditions ?? [] };
     }
 }
-
-/// <summary>The parts of the status whose types are internal. A public context silently leaves them out.</summary>
-[JsonSourceGenerationOptions(
-    PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase,
-    DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull,
-    Converters = [typeof(TimestampConverter)])]
-[JsonSerializable(typeof(RecoveryStatus))]
-internal sealed partial class InternalStatusJson : JsonSerializerContext;
 
 /// <summary>Writes times as Kubernetes does: in UTC, in whole seconds, with a Z.</summary>
 internal sealed class TimestampConverter : JsonConverter<DateTimeOffset>

@@ -55,20 +55,20 @@ public sealed class FakeStore
 
     public WriteResponse Put(ByteString? key, ByteString value)
     {
-        var written = Execute<Paxos.Store.WrittenResult>(
-            key is null ? new Paxos.Store.AppendOperation(value.Memory) : new Paxos.Store.PutOperation(key.Memory, value.Memory));
+        var written = Execute<Core.WrittenResult>(
+            key is null ? new Core.AppendOperation(value.Memory) : new Core.PutOperation(key.Memory, value.Memory));
         return new WriteResponse { Revision = written.Revision, Key = ByteString.CopyFrom(written.Key.Span) };
     }
 
     public DeleteRangeResponse Delete(DeleteRangeRequest request)
     {
-        var deleted = Execute<Paxos.Store.DeletedResult>(new Paxos.Store.DeleteRangeOperation(request.Key.Memory, request.RangeEnd.Memory));
+        var deleted = Execute<Core.DeletedResult>(new Core.DeleteRangeOperation(request.Key.Memory, request.RangeEnd.Memory));
         return new DeleteRangeResponse { Revision = deleted.Revision, Deleted = deleted.Deleted };
     }
 
     public RangeResponse Range(RangeRequest request)
     {
-        var page = Execute<Paxos.Store.RangeResult>(new Paxos.Store.RangeOperation(
+        var page = Execute<Core.RangeResult>(new Core.RangeOperation(
             request.Key.Memory, request.RangeEnd.Memory, PageSize, Math.Min(request.Revision, Revision), request.MinModRevision));
         var response = new RangeResponse { Revision = page.Revision, Count = page.Count, More = page.More };
         response.Kvs.AddRange(page.KeyValues.Select(pair => new KeyValue
@@ -82,7 +82,7 @@ public sealed class FakeStore
         return response;
     }
 
-    private TResult Execute<TResult>(Paxos.Store.Operation operation)
+    private TResult Execute<TResult>(Core.Operation operation)
     {
         lock (model)
         {

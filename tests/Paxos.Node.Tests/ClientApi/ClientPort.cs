@@ -14,7 +14,6 @@ using Paxos.Node.ClientApi.Users;
 using Paxos.Node.EventLoop;
 using Paxos.Node.FlowControl;
 using Paxos.Node.Network.Connections;
-using Paxos.Node.Protos;
 using Paxos.Node.Settings.Memory;
 using Paxos.Node.Telemetry;
 using Paxos.Node.Telemetry.Logging;

@@ -13,6 +13,7 @@ using Paxos.Node.Telemetry.Events;
 using Paxos.Node.Telemetry.Logging;
 using Paxos.Node.Tests.ClientApi.Etcd;
 using Paxos.Node.Tests.Observability.Pages;
+using Paxos.Testing.Roles;
 
 namespace Paxos.Node.Tests.Released;
 
@@ -129,7 +130,7 @@ internal static partial class PublicInterface
     {
         using var logs = new LogRing(new LogRingOptions(), TimeProvider.System);
         var events = new EventCounters();
-        foreach (var type in typeof(Paxos.Primitives.Event).Assembly.GetTypes().Where(type => type.IsSubclassOf(typeof(Paxos.Primitives.Event))))
+        foreach (var type in CoreTypes.All.Where(type => type.IsSubclassOf(typeof(Primitives.Event))))
         {
             events.Count(type.Name, LogLevel.Information);
         }

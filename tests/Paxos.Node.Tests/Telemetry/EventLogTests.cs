@@ -4,6 +4,7 @@ using Paxos.Consensus.Log;
 using Paxos.Node.Telemetry.Events;
 using Paxos.Node.Telemetry.Logging;
 using Paxos.Primitives;
+using Paxos.Testing.Roles;
 
 namespace Paxos.Node.Tests.Telemetry;
 
@@ -16,7 +17,7 @@ public sealed class EventLogTests
         using var loggers = LoggerFactory.Create(logging => logging.AddProvider(ring).SetMinimumLevel(LogLevel.Trace));
         var history = new EventHistory("node1", TimeProvider.System);
         var log = new EventLog(new EventCounters(), history, new LogThrottle(TimeProvider.System), loggers.CreateLogger<EventLog>());
-        var types = typeof(Event).Assembly.GetTypes().Where(type => type.IsSubclassOf(typeof(Event)) && !type.IsAbstract);
+        var types = CoreTypes.All.Where(type => type.IsSubclassOf(typeof(Event)) && !type.IsAbstract);
 
         foreach (var type in types.OrderBy(type => type.Name, StringComparer.Ordinal))
         {

@@ -81,7 +81,7 @@ internal sealed class ServedCluster
     // The simulation stands in for the controllers, so its status and identity stay.
     private void Show(string what, JsonObject stored) => World.Change(what, value =>
     {
-        foreach (var name in new[] { "namespace", "uid", "generation", "creationTimestamp" })
+        foreach (var name in (string[])["namespace", "uid", "generation", "creationTimestamp"])
         {
             stored["metadata"]![name] = value["metadata"]![name]?.DeepClone();
         }

@@ -1,4 +1,5 @@
 using Paxos.Consensus.Log;
+using Paxos.Primitives.Encoding;
 using Paxos.Serving.Sessions;
 using Paxos.Serving.Snapshots;
 
@@ -26,10 +27,11 @@ internal sealed record CompleteSnapshot(SnapshotManifest Manifest, byte[] Items)
     }
 
     /// <summary>Any bytes, with a manifest that vouches for them.</summary>
-    public static CompleteSnapshot Forge(byte[] items, int chunkBytes)
+    public static CompleteSnapshot Forge(byte[] items, int chunkBytes, ClusterVersion version)
     {
+        var format = SnapshotFormat.Choose(version, isSeparated: false, isReconfigured: false, has: _ => false);
         SnapshotHash[] hashes = [.. items.Chunk(chunkBytes).Select(chunk => SnapshotHash.Compute(chunk))];
-        return new(new SnapshotManifest(Cluster.ClusterId, Cluster.Epoch, Last, Hash, items.Length, chunkBytes, hashes), items);
+        return new(new SnapshotManifest(Cluster.ClusterId, Cluster.Epoch, Last, Hash, items.Length, chunkBytes, hashes, format), items);
     }
 
     public StateMachine Restore()

@@ -13,10 +13,13 @@ internal sealed class SnapshotTarget : ParserTarget
     public override IReadOnlyList<byte[]> Samples { get; } =
         [.. StoreSamples.Histories.Select(history => (byte[])[200, .. CompleteSnapshot.Of(SampleLearner.After(history).Machine).Items])];
 
-    protected override bool Read(byte[] input)
+    // The manifest's cluster version decides how a replica's state is encoded.
+    protected override bool Read(byte[] input) => Read(input, ClusterVersion.Initial) | Read(input, ClusterVersion.Newest);
+
+    private static bool Read(byte[] input, ClusterVersion version)
     {
         if (input is not [var size, _, ..]
-            || Parse<StateMachine, EncodingException>(CompleteSnapshot.Forge(input[1..], size + 1).Restore) is not { } machine)
+            || Parse<StateMachine, EncodingException>(CompleteSnapshot.Forge(input[1..], size + 1, version).Restore) is not { } machine)
         {
             return false;
         }

@@ -7,7 +7,7 @@ internal interface IRoute
 {
     /// <summary>Makes a call, with a deadline.</summary>
     /// <exception cref="RpcException">It failed at the route's only endpoint.</exception>
-    /// <exception cref="Cli.Failures.CommandFailure">It failed on a route with several.</exception>
+    /// <exception cref="Administration.Failures.CommandFailure">It failed on a route with several.</exception>
     public Task<T> CallAsync<T>(CallKind kind, Func<CallInvoker, CallOptions, Task<T>> call, CancellationToken cancellationToken);
 }
 

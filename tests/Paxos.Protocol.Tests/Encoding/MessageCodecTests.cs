@@ -7,6 +7,7 @@ using Paxos.Serving.Messages;
 using Paxos.Serving.Sessions;
 using Paxos.Serving.Snapshots;
 using Paxos.Store.Views;
+using Paxos.Testing.Roles;
 using static Paxos.Testing.Roles.RoleFixture;
 
 namespace Paxos.Protocol.Tests.Encoding;
@@ -110,7 +111,7 @@ public sealed class MessageCodecTests
     [Fact]
     public void Every_message_between_processes_has_a_sample()
     {
-        var missing = typeof(Message).Assembly.GetTypes()
+        var missing = CoreTypes.All
             .Where(type => type.IsSubclassOf(typeof(Message)) && !type.IsAbstract && !type.IsSubclassOf(typeof(GossipMessage)))
             .Except(Samples.Select(sample => sample.GetType()))
             .Except([

@@ -91,7 +91,9 @@ public sealed class Membership
 
     /// <summary>The oldest program that may take part: that of the cluster version, if it works beside this one.</summary>
     internal ClusterVersion OldestProgram =>
-        ClusterVersion is { } known && known > Paxos.Primitives.Encoding.ClusterVersion.Previous ? known : Paxos.Primitives.Encoding.ClusterVersion.Previous;
+        ClusterVersion is { } known && known > Primitives.Encoding.ClusterVersion.Previous
+            ? known
+            : Primitives.Encoding.ClusterVersion.Previous;
 
     private bool HasLeft => table.Self.State == MemberState.Left;
 

@@ -212,9 +212,23 @@ internal sealed class ValueStorage
         return store.SeparatesValues ? growthBytes : Math.Max(growthBytes, unseparatedBytes);
     }
 
-    public void OnRequest(NodeId from, ValuesRequest request) => sender.OnRequest(from, request);
+    /// <returns>False if the message is not about another learner's values.</returns>
+    public bool TryHandle(NodeId from, Message message)
+    {
+        switch (message)
+        {
+            case ValuesRequest request:
+                sender.OnRequest(from, request);
+                return true;
+            case ValuesResponse response:
+                OnResponse(response);
+                return true;
+            default:
+                return false;
+        }
+    }
 
-    public void OnResponse(ValuesResponse response)
+    private void OnResponse(ValuesResponse response)
     {
         if (Repair.OnResponse(response))
         {

@@ -1,4 +1,4 @@
-namespace Paxos.Api.Text;
+namespace Paxos.Primitives;
 
 /// <summary>Reads the versions of programs, of images and of clusters.</summary>
 public static class VersionText
