@@ -1,6 +1,7 @@
 using Paxos.Consensus.Gossip.Swim;
 using Paxos.Consensus.Log;
 using Paxos.Consensus.Reports;
+using Paxos.Consensus.Starting;
 using Paxos.Primitives;
 
 namespace Paxos.Consensus.Gossip;
@@ -53,6 +54,12 @@ public sealed record Member(
 
     /// <summary>How many living peers it reaches only through others, up to <see cref="UnreachedPeers.CountMax"/>.</summary>
     public int UnreachedCount => Health.Unreached.Hashes.Count;
+
+    /// <summary>Why a blank store would not start, according to a running member; null if none knows a reason.</summary>
+    public static string? DescribeStartWait(IEnumerable<Member> members) =>
+        members.FirstOrDefault(member => member is { IsRunning: true, Health.StartWait: not null }) is { } waiting
+            ? StartRule.Explain(waiting.Health.StartWait!.Value, waiting.Name)
+            : null;
 
     /// <summary>False if it reports that its link to a living peer is down, in either direction.</summary>
     public bool Reaches(string name) => !Health.Unreached.Contains(name);

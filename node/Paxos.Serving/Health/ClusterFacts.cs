@@ -1,6 +1,5 @@
 using Paxos.Consensus.Gossip;
 using Paxos.Consensus.Reports;
-using Paxos.Consensus.Starting;
 using Paxos.Primitives.Modes;
 using Paxos.Serving.FlowControl;
 using Paxos.Serving.Routing;
@@ -45,14 +44,8 @@ internal sealed record ClusterFacts(
         FindReporters(health => health.Replication is not null)
             .FirstOrDefault(member => Mode is null || member.Name == Observer)?.Health.Replication;
 
-    /// <summary>Why a blank store would not start, according to a running member; null if none knows a reason.</summary>
-    public string? StartWait => DescribeStartWait(Members);
-
-    /// <inheritdoc cref="StartWait"/>
-    public static string? DescribeStartWait(IEnumerable<Member> members) =>
-        members.FirstOrDefault(member => member is { IsRunning: true, Health.StartWait: not null }) is { } waiting
-            ? StartRule.Explain(waiting.Health.StartWait!.Value, waiting.Name)
-            : null;
+    /// <inheritdoc cref="Member.DescribeStartWait"/>
+    public string? StartWait => Member.DescribeStartWait(Members);
 
     /// <summary>Whether an alarm is raised, according to the observer's store or to any running learner.</summary>
     public bool HasAlarm(AlarmKind alarm) => Alarms.Contains(alarm)

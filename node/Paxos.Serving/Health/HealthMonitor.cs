@@ -79,7 +79,7 @@ public sealed class HealthMonitor(Membership membership, Client? client, IReadOn
             causes.Add(new(NodeCondition.Starting, "this disk is admitted, and waits until the leader has switched to the new acceptors"));
         }
 
-        var wait = host.Mode == ClusterMode.Waiting ? ClusterFacts.DescribeStartWait(members) : null;
+        var wait = host.Mode == ClusterMode.Waiting ? Member.DescribeStartWait(members) : null;
         if (causes.Count == 0 && (host.Refusal ?? wait) is { } refusal)
         {
             causes.Add(NotReadyReason.ClientStarting(refusal));

@@ -73,7 +73,7 @@ public sealed record NodeMode(
 
         // Until this node has read the store, a former learner may as well be calling a cluster that has data.
         var reporters = membership.Members.Where(member => isKnownBlank || member.Health.RestoreMode is not null);
-        if (ClusterFacts.DescribeStartWait(reporters) is { } reason)
+        if (Member.DescribeStartWait(reporters) is { } reason)
         {
             return (ClusterMode.Waiting, reason);
         }

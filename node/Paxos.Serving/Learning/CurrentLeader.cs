@@ -1,7 +1,7 @@
+using Paxos.Consensus.Gossip;
 using Paxos.Consensus.Log;
 using Paxos.Consensus.Messages;
 using Paxos.Primitives;
-using Paxos.Serving.Health;
 
 namespace Paxos.Serving.Learning;
 
@@ -23,7 +23,7 @@ internal sealed class CurrentLeader(ServingNode node, AppliedState state)
 
     /// <summary>What the learner says while it has no leader.</summary>
     public string AbsenceReason =>
-        ClusterFacts.DescribeStartWait(node.Membership.Members) is { } wait ? $"no leader is known: {wait}" : "no leader is known";
+        Member.DescribeStartWait(node.Membership.Members) is { } wait ? $"no leader is known: {wait}" : "no leader is known";
 
     /// <summary>Whether the leader has sent a message since the last call of <see cref="ReportProgress"/>.</summary>
     public bool HasNewMessage { get; private set; }

@@ -10,12 +10,13 @@ public sealed class NextStepTests
 {
     private static readonly string[] Names =
     [
-        .. typeof(Reasons).GetFields(BindingFlags.Public | BindingFlags.Static).Select(constant => (string)constant.GetRawConstantValue()!),
+        .. typeof(Reasons).GetFields(BindingFlags.Public | BindingFlags.NonPublic | BindingFlags.Static)
+            .Select(constant => (string)constant.GetRawConstantValue()!),
     ];
 
     private static readonly PaxosCluster Cluster = SimulatedClusters.Settled().Cluster;
 
-    /// <summary>Reasons that need no action.</summary>
+    /// <summary>Reasons that need no action, or whose own message names it.</summary>
     private static readonly string[] ReasonsWithoutSteps =
     [
         Reasons.Settling, Reasons.ClaimMissing, Reasons.ClaimChanged, Reasons.ObjectMissing, Reasons.ObjectChanged,
@@ -25,7 +26,9 @@ public sealed class NextStepTests
         Reasons.AcceptorRemoved, Reasons.DiskReplaced, Reasons.ClaimReplaced, Reasons.ClaimRetired, Reasons.SeedsOutdated,
         Reasons.CertificatesRenewing, Reasons.CertificatesCurrent, Reasons.CertificateIssued, Reasons.AuthorityCreated,
         Reasons.AuthorityChanging, Reasons.AuthorityChanged, Reasons.TrustChanged, Reasons.PasswordCreated, Reasons.UsersChanged,
-        Reasons.QuotasChanged, Reasons.StorageExpanded, Reasons.UsersDiffer,
+        Reasons.QuotasChanged, Reasons.StorageExpanded, Reasons.UsersDiffer, Reasons.StorageReverted, Reasons.CredentialsInherited,
+        Reasons.CredentialsRestored, Reasons.InheritanceIncomplete, Reasons.ServiceMoved, Reasons.SwitchoverRequested,
+        Reasons.TwoPrimaries, Reasons.NoPrimary,
     ];
 
     public static TheoryData<string> All => [.. Names];
