@@ -18,7 +18,7 @@ public sealed record MemoryBound(long QuotaBytes, long SmallValueBytes)
     private const string QuotaTrailer = "paxos-quota-bytes";
     private const string SmallValueTrailer = "paxos-small-value-bytes";
 
-    /// <summary>Reads the limits. Null if the server is etcd or older than 0.5.0, or is limited by its quota, not by memory.</summary>
+    /// <summary>Reads the limits. Null if the server is etcd, or is limited by its quota, not by memory.</summary>
     public static MemoryBound? From(Metadata trailers) =>
         (Read(trailers, QuotaTrailer), Read(trailers, SmallValueTrailer)) is ({ } quota, { } small) ? new(quota, small) : null;
 

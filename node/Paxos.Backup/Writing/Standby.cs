@@ -135,7 +135,7 @@ internal sealed class Standby(ArchiveContext context, LogUpload log, BaseBackups
         var continues = relation == TailRelation.Continues && check.Timeline == context.Record.Timeline;
         if (continues)
         {
-            // An uploader of a version before 0.6.0 or without a quorum commits no record, but the archive shows its work.
+            // An uploader without a quorum commits no record, but the archive shows its work.
             stalledSince = check.Tail.End > context.Tail.End ? null : stalledSince;
             context.Tail = check.Tail;
             context.Progress = context.Progress with { IsKnown = true };
@@ -156,7 +156,7 @@ internal sealed class Standby(ArchiveContext context, LogUpload log, BaseBackups
     {
         if (logged.Version == 0)
         {
-            // The first learner by name is the one that versions before 0.6.0 expect to upload.
+            // Nobody has claimed yet. The first learner by name goes first, so that not all of them do.
             return !continues || context.Position.Rank == 0 || backups.Wanted > Slot.None || Lasts(stalledSince, StallMax);
         }
 
