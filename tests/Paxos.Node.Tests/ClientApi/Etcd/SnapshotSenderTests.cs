@@ -1,5 +1,6 @@
 using System.Security.Cryptography;
 using Grpc.Core;
+using Paxos.Node.ClientApi.Etcd.Backups;
 using Paxos.Node.Protos.Etcd;
 using Paxos.Store;
 
@@ -51,6 +52,45 @@ public sealed class SnapshotSenderTests
         var disturbed = await SaveAsync(port);
 
         Assert.Equal((await SaveAsync(port))[^1], disturbed[^1]);
+    }
+
+    [Fact]
+    public async Task Snapshots_at_the_same_moment_take_turns_and_all_are_whole()
+    {
+        await using var port = await StartFilledAsync();
+        var alone = await SaveAsync(port);
+        var slices = port.Role.SlicesRead;
+        var readAtOpening = new List<int>();
+        port.Role.Instead = (_, operation) =>
+        {
+            if (Caller.Unwrap(operation).Inner is OpenViewOperation)
+            {
+                readAtOpening.Add(port.Role.SlicesRead - slices);
+            }
+
+            return null;
+        };
+
+        var saved = await Task.WhenAll(Enumerable.Range(0, 6).Select(_ => SaveAsync(port)));
+
+        // A snapshot reads its slices twice, and the first time within its turn.
+        Assert.Equal(saved.Length, readAtOpening.Count);
+        Assert.All(readAtOpening, (read, index) => Assert.True(read >= (index + 1 - SnapshotTurns.Count) * (slices / 2)));
+        Assert.All(saved, parts => Assert.Equal(alone[^1], parts[^1]));
+    }
+
+    [Fact]
+    public async Task A_snapshot_without_a_turn_is_refused_until_one_ends()
+    {
+        using var turns = new SnapshotTurns();
+        Task BeginAsync() => turns.BeginAsync(TimeSpan.Zero, CancellationToken.None);
+        await Task.WhenAll(Enumerable.Range(0, SnapshotTurns.Count).Select(_ => BeginAsync()));
+
+        var refusal = await Assert.ThrowsAsync<RpcException>(BeginAsync);
+        turns.End();
+
+        Assert.Equal(StatusCode.ResourceExhausted, refusal.StatusCode);
+        await BeginAsync();
     }
 
     private static async Task<EtcdPort> StartFilledAsync()

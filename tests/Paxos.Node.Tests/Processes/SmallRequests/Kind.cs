@@ -21,7 +21,7 @@ internal sealed record Kind(string Name, Func<Operations, Call> Draw)
     /// <summary>Whether the last such call that the nodes have seen must be one that found the wide prefix empty.</summary>
     public bool FollowsEmptyPoll { get; init; }
 
-    /// <summary>Whether a call may rightly wait without end.</summary>
+    /// <summary>Whether a call may rightly take long to begin: it waits for a lock, or reads the whole store first.</summary>
     public bool Waits { get; init; }
 
     private static IEnumerable<Kind> OfReads() =>
@@ -115,7 +115,10 @@ internal sealed record Kind(string Name, Func<Operations, Call> Draw)
         {
             var call = Call.OfStream<SnapshotResponse>(new SnapshotRequest(), 4 << 20, parts => Assert.NotEmpty(parts[0].Blob));
             return call with { IsEndless = true };
-        }),
+        })
+        {
+            Waits = true,
+        },
         new("status", draw => draw.Pick(
             Call.Of<StatusResponse>(new StatusRequest(), 0, status => Assert.NotEmpty(status.Version)),
             Call.Of<MemberListResponse>(new MemberListRequest(), 0, list => Assert.NotEmpty(list.Members)),

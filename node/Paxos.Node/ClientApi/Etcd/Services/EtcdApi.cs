@@ -1,5 +1,6 @@
 using Grpc.AspNetCore.Server;
 using Microsoft.AspNetCore.Server.Kestrel.Core;
+using Paxos.Node.ClientApi.Etcd.Backups;
 using Paxos.Node.ClientApi.Etcd.Compaction;
 using Paxos.Node.ClientApi.Etcd.Responses;
 using Paxos.Node.ClientApi.Etcd.Watching;
@@ -49,6 +50,7 @@ internal static class EtcdApi
         services.AddSingleton<MemberAddresses>();
         services.AddSingleton<MemberAttributes>();
         services.AddSingleton<ClusterService>();
+        services.AddSingleton<SnapshotTurns>();
         services.AddSingleton<MaintenanceService>();
         services.AddSingleton<AuthService>();
         services.AddSingleton<ElectionService>();

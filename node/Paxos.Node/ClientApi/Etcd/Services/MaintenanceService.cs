@@ -1,5 +1,6 @@
 using Grpc.Core;
 using Paxos.Api.Backups;
+using Paxos.Node.ClientApi.Etcd.Backups;
 using Paxos.Node.ClientApi.Etcd.Responses;
 using Paxos.Node.ClientApi.Requests;
 using Paxos.Node.ClientApi.Users;
@@ -18,6 +19,7 @@ namespace Paxos.Node.ClientApi.Etcd.Services;
 internal sealed class MaintenanceService(
     EtcdStore store,
     ViewOpener views,
+    SnapshotTurns snapshotTurns,
     SlowCallers slowCallers,
     INodeStatusSource status,
     AdminRelay relay,
@@ -125,7 +127,7 @@ internal sealed class MaintenanceService(
 
     public override Task Snapshot(
         SnapshotRequest request, IServerStreamWriter<SnapshotResponse> responseStream, ServerCallContext context) =>
-        new SnapshotSender(store, views, slowCallers, context).SendAsync(responseStream);
+        new SnapshotSender(store, views, snapshotTurns, slowCallers, context).SendAsync(responseStream);
 
     public override async Task<MoveLeaderResponse> MoveLeader(MoveLeaderRequest request, ServerCallContext context)
     {

@@ -15,9 +15,10 @@ using Paxos.Store.Engine;
 namespace Paxos.Node.ClientApi.Etcd.Services;
 
 /// <summary>Sends the whole store at one revision as etcd does: a bbolt file in parts, then its SHA-256.</summary>
-internal sealed class SnapshotSender(EtcdStore store, ViewOpener views, SlowCallers slowCallers, ServerCallContext context)
+internal sealed class SnapshotSender(
+    EtcdStore store, ViewOpener views, SnapshotTurns turns, SlowCallers slowCallers, ServerCallContext context)
 {
-    /// <summary>Limited, because each lease read goes through the Paxos log and competes with clients' writes.</summary>
+    /// <summary>Limited, because each lease read competes with the reads of other callers.</summary>
     private const int ConcurrentLeaseReads = 64;
 
     private const int AuthReadAttemptsMax = 10;
@@ -29,17 +30,8 @@ internal sealed class SnapshotSender(EtcdStore store, ViewOpener views, SlowCall
     public async Task SendAsync(IServerStreamWriter<SnapshotResponse> target)
     {
         var cancellationToken = context.CancellationToken;
-        var (revision, opened) = await OpenAsync(cancellationToken);
+        var (file, opened) = await PrepareAsync(cancellationToken);
         using var stream = opened;
-
-        // The leases are read after the revision is fixed: if a key's lease is not among them, it has expired since.
-        var leases = await ReadLeasesAsync(cancellationToken);
-
-        // Users are also read afterwards, so keys written after authentication was enabled are never saved without the users.
-        var access = await ReadUsersAndRolesAsync(cancellationToken);
-        var quotas = await store.ReadQuotasAsync(credentials, cancellationToken);
-        var keys = new BackupKeys(revision, stream);
-        var file = BackupFile.LayOut(revision, await keys.ScanAsync(), keys.Leases, leases, access, [.. quotas.Select(use => use.Quota)]);
         var deadline = new SendDeadline(context.GetHttpContext(), slowCallers);
         var head = new SnapshotHead { ClusterId = store.Cluster.Id };
         await SendFileAsync(file, head, part => deadline.WaitAsync(target.WriteAsync(part, cancellationToken), BackupFile.PartBytes));
@@ -56,6 +48,38 @@ internal sealed class SnapshotSender(EtcdStore store, ViewOpener views, SlowCall
         {
             await write(new() { Blob = ByteString.CopyFrom(part.Span), RemainingBytes = (ulong)remaining, Version = EtcdVersion.Storage });
         }
+    }
+
+    private async Task<(BoltWriter File, StreamedResponse Stream)> PrepareAsync(CancellationToken cancellationToken)
+    {
+        await turns.BeginAsync(store.DeadlineOf(context), cancellationToken);
+        StreamedResponse? stream = null;
+        try
+        {
+            (var revision, stream) = await OpenAsync(cancellationToken);
+            return (await LayOutAsync(revision, stream, cancellationToken), stream);
+        }
+        catch
+        {
+            stream?.Dispose();
+            throw;
+        }
+        finally
+        {
+            turns.End();
+        }
+    }
+
+    private async Task<BoltWriter> LayOutAsync(long revision, StreamedResponse stream, CancellationToken cancellationToken)
+    {
+        // The leases are read after the revision is fixed: if a key's lease is not among them, it has expired since.
+        var leases = await ReadLeasesAsync(cancellationToken);
+
+        // Users are also read afterwards, so keys written after authentication was enabled are never saved without the users.
+        var access = await ReadUsersAndRolesAsync(cancellationToken);
+        var quotas = await store.ReadQuotasAsync(credentials, cancellationToken);
+        var keys = new BackupKeys(revision, stream);
+        return BackupFile.LayOut(revision, await keys.ScanAsync(), keys.Leases, leases, access, [.. quotas.Select(use => use.Quota)]);
     }
 
     // The revision may be compacted before its view is open. Nothing has been sent yet, so a newer revision can be used instead.
