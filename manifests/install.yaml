@@ -121,7 +121,7 @@ spec:
             - acceptors
             properties:
               version:
-                description: "The version of the nodes, which is also the image tag. It must be a version such as 0.1.0 or 1.2.0-rc.1, in quotes."
+                description: "The version of the nodes, which is also the image tag. It must be a version such as 0.9.0 or 1.2.0-rc.1, in quotes."
                 type: string
                 pattern: "^[0-9]+\\.[0-9]+\\.[0-9]+(-[0-9A-Za-z]([-.0-9A-Za-z]*[0-9A-Za-z])?)?$"
                 maxLength: 63
@@ -156,7 +156,7 @@ spec:
                       type: string
                       pattern: "^[A-Za-z0-9]([-._A-Za-z0-9]{0,251}[A-Za-z0-9])?$"
               layout:
-                description: "Separate, the default, runs each role in nodes of its own. Combined runs one, three or five nodes with all four roles, like the members of etcd; spec.acceptors describes them. It cannot be changed later. Combined requires version 0.5.0 or later."
+                description: "Separate, the default, runs each role in nodes of its own. Combined runs one, three or five nodes with all four roles, like the members of etcd; spec.acceptors describes them. It cannot be changed later."
                 type: string
                 enum:
                 - Separate
@@ -168,7 +168,7 @@ spec:
                 - storage
                 properties:
                   replicas:
-                    description: "The number of acceptors (voting members). Use an odd number: 3 tolerate one failure, 5 tolerate two. Since version 0.3.0 it can be changed online."
+                    description: "The number of acceptors (voting members). Use an odd number: 3 tolerate one failure, 5 tolerate two. It can be changed online."
                     type: integer
                     format: int32
                     minimum: 1
@@ -210,7 +210,7 @@ spec:
                         additionalProperties:
                           type: string
                       maxSize:
-                        description: "The size up to which the operator expands a volume that is filling up. The storage class must allow expansion. Volumes keep their size if unset. Requires version 0.6.0 or later. In bytes. It must be an amount such as 250m, 2, 512Mi or 10Gi."
+                        description: "The size up to which the operator expands a volume that is filling up. The storage class must allow expansion. Volumes keep their size if unset. In bytes. It must be an amount such as 250m, 2, 512Mi or 10Gi."
                         x-kubernetes-int-or-string: true
                         anyOf:
                         - type: integer
@@ -225,7 +225,7 @@ spec:
                         - Delete
                         default: Retain
                   onDataLoss:
-                    description: "What the operator does when an acceptor's disk or host is lost. Requires version 0.3.0 or later. Not used by Swarm."
+                    description: "What the operator does when an acceptor's disk or host is lost. Not used by Swarm."
                     type: object
                     properties:
                       policy:
@@ -2367,7 +2367,7 @@ spec:
                         additionalProperties:
                           type: string
                       maxSize:
-                        description: "The size up to which the operator expands a volume that is filling up. The storage class must allow expansion. Volumes keep their size if unset. Requires version 0.6.0 or later. In bytes. It must be an amount such as 250m, 2, 512Mi or 10Gi."
+                        description: "The size up to which the operator expands a volume that is filling up. The storage class must allow expansion. Volumes keep their size if unset. In bytes. It must be an amount such as 250m, 2, 512Mi or 10Gi."
                         x-kubernetes-int-or-string: true
                         anyOf:
                         - type: integer
@@ -4616,7 +4616,7 @@ spec:
                     description: "Enables authentication and role-based access control, which need TLS. Defaults to true in a new cluster, and to what a running one has. false needs spec.insecure."
                     type: boolean
                   anonymousMemberList:
-                    description: "Allows etcd's MemberList call without authentication, for clients such as Patroni up to 4.1.0. Requires version 0.5.0 or later."
+                    description: "Allows etcd's MemberList call without authentication, for clients such as Patroni up to 4.1.0."
                     type: boolean
                   roles:
                     description: "Roles to create and keep in sync with this list. One that was created for this list is deleted when it leaves it."
@@ -4718,7 +4718,7 @@ spec:
                           - Absent
                 default: {}
               quotas:
-                description: "Size limits for key prefixes, so that one application cannot fill the store. Quotas that were set manually are not changed. Requires version 0.5.0 or later."
+                description: "Size limits for key prefixes, so that one application cannot fill the store. Quotas that were set manually are not changed."
                 type: array
                 maxItems: 256
                 x-kubernetes-list-type: map
@@ -4745,7 +4745,7 @@ spec:
                       minimum: 0
                       pattern: "^[0-9]{1,12}(\\.[0-9]{1,9})?(m|k|M|G|T|Ki|Mi|Gi|Ti)?$"
               backup:
-                description: "Continuous archiving of base backups and the log, for point-in-time recovery. Requires version 0.5.0 or later."
+                description: "Continuous archiving of base backups and the log, for point-in-time recovery."
                 type: object
                 required:
                 - destination
@@ -4781,11 +4781,11 @@ spec:
                             type: string
                             pattern: "^[a-z0-9]([-.a-z0-9]{0,251}[a-z0-9])?$"
                           caSecret:
-                            description: "A Secret with the PEM certificate of the private CA that signed the S3 server's certificate. On Kubernetes it is read from the key ca.crt. Requires version 0.6.0 or later. It must be a name of lower-case letters, digits, hyphens and dots."
+                            description: "A Secret with the PEM certificate of the private CA that signed the S3 server's certificate. On Kubernetes it is read from the key ca.crt. It must be a name of lower-case letters, digits, hyphens and dots."
                             type: string
                             pattern: "^[a-z0-9]([-.a-z0-9]{0,251}[a-z0-9])?$"
                           addressing:
-                            description: "The S3 addressing style: Virtual puts the bucket in the host name, Path in the path. Defaults to Path if endpoint is set. Requires version 0.6.0 or later."
+                            description: "The S3 addressing style: Virtual puts the bucket in the host name, Path in the path. Defaults to Path if endpoint is set."
                             type: string
                             enum:
                             - Path
@@ -4824,7 +4824,7 @@ spec:
                     maxLength: 100
                     default: "@weekly"
               bootstrap:
-                description: "Restores a new cluster from an archive. Ignored if the store already has data. Requires version 0.5.0 or later."
+                description: "Restores a new cluster from an archive. Ignored if the store already has data."
                 type: object
                 required:
                 - fromBackup
@@ -4866,11 +4866,11 @@ spec:
                                 type: string
                                 pattern: "^[a-z0-9]([-.a-z0-9]{0,251}[a-z0-9])?$"
                               caSecret:
-                                description: "A Secret with the PEM certificate of the private CA that signed the S3 server's certificate. On Kubernetes it is read from the key ca.crt. Requires version 0.6.0 or later. It must be a name of lower-case letters, digits, hyphens and dots."
+                                description: "A Secret with the PEM certificate of the private CA that signed the S3 server's certificate. On Kubernetes it is read from the key ca.crt. It must be a name of lower-case letters, digits, hyphens and dots."
                                 type: string
                                 pattern: "^[a-z0-9]([-.a-z0-9]{0,251}[a-z0-9])?$"
                               addressing:
-                                description: "The S3 addressing style: Virtual puts the bucket in the host name, Path in the path. Defaults to Path if endpoint is set. Requires version 0.6.0 or later."
+                                description: "The S3 addressing style: Virtual puts the bucket in the host name, Path in the path. Defaults to Path if endpoint is set."
                                 type: string
                                 enum:
                                 - Path
@@ -4890,14 +4890,14 @@ spec:
                         type: string
                         pattern: "^[a-z0-9]([-.a-z0-9]{0,251}[a-z0-9])?$"
                       allowEmpty:
-                        description: "Starts with an empty store if the archive is empty and no recovery target is set, so that one manifest works for both the first deployment and disaster recovery. Requires version 0.6.0 or later."
+                        description: "Starts with an empty store if the archive is empty and no recovery target is set, so that one manifest works for both the first deployment and disaster recovery."
                         type: boolean
                       clusterId:
                         description: "The ID of the cluster to restore, if the archive contains several. It must be 16 hexadecimal digits, in quotes."
                         type: string
                         pattern: "^([0-9a-f]{16})?$"
                       timeline:
-                        description: "The ID of the timeline (a branch of history, as in PostgreSQL) to restore, if the archive has several for the backed-up cluster. Requires version 0.6.0 or later. It must be 8 hexadecimal digits, in quotes."
+                        description: "The ID of the timeline (a branch of history, as in PostgreSQL) to restore, if the archive has several for the backed-up cluster. It must be 8 hexadecimal digits, in quotes."
                         type: string
                         pattern: "^[0-9a-f]{8}$"
                       at:
@@ -4916,7 +4916,7 @@ spec:
                         pattern: "^[0-9]{8}-[0-9]{6}-[0-9]{1,20}$"
                         maxLength: 36
               replicaOf:
-                description: "Makes a new cluster a read-only replica of an etcd or of another cluster, until it is promoted. Ignored if the store has data of its own. Removing it does not promote. Requires version 0.6.0 or later."
+                description: "Makes a new cluster a read-only replica of an etcd or of another cluster, until it is promoted. Ignored if the store has data of its own. Removing it does not promote."
                 type: object
                 required:
                 - endpoints
@@ -4958,7 +4958,7 @@ spec:
                         pattern: "^[-._A-Za-z0-9]{1,253}$"
                         default: password
                   promote:
-                    description: "Changing it to true starts one switchover to this cluster, which is never forced. The condition Promoted has the outcome. Requires version 0.7.0 or later, and Kubernetes."
+                    description: "Changing it to true starts one switchover to this cluster, which is never forced. The condition Promoted has the outcome. Requires Kubernetes."
                     type: boolean
                   timeoutSeconds:
                     description: "For how long writes may pause before that switchover is undone. Defaults to 30. In seconds."
@@ -5131,7 +5131,7 @@ spec:
                 type: object
                 properties:
                   showKeys:
-                    description: "Whether the web UI shows keys and values to anyone who can open it while authentication is off. Requires version 0.5.0 or later."
+                    description: "Whether the web UI shows keys and values to anyone who can open it while authentication is off."
                     type: boolean
                   public:
                     description: "Serves the web UI also over plain HTTP and without a login. It then shows no key. Requires version 0.9.0 or later."
@@ -5184,7 +5184,7 @@ spec:
                       maxLength: 253
                 default: {}
               preferredLeaders:
-                description: "The nodes that should be the leader, such as proposer1, or acceptor1 in the Combined layout. Leadership returns to a listed node after it has been healthy for a minute. A name includes its successors (acceptor11). Requires version 0.6.0 or later. It must be a node name such as proposer1, or acceptor1 in the Combined layout."
+                description: "The nodes that should be the leader, such as proposer1, or acceptor1 in the Combined layout. Leadership returns to a listed node after it has been healthy for a minute. A name includes its successors (acceptor11). It must be a node name such as proposer1, or acceptor1 in the Combined layout."
                 type: array
                 maxItems: 9
                 items:
@@ -6346,10 +6346,6 @@ spec:
               message: "spec.acceptors.replicas must be 1, 3 or 5 when spec.layout is Combined. (rule layout-replicas)"
               messageExpression: "'spec.acceptors.replicas must be 1, 3 or 5 when spec.layout is Combined. Given: %s (rule layout-replicas).'.format([self.acceptors.replicas])"
               fieldPath: ".acceptors.replicas"
-            - rule: "!(has(self.layout) && self.layout == 'Combined') || !self.version.matches('^0+[.]0*[0-4][.]')"
-              message: "spec.version must be 0.5.0 or later when spec.layout is Combined. (rule layout-version)"
-              messageExpression: "'spec.version must be 0.5.0 or later when spec.layout is Combined. Given: %s (rule layout-version).'.format([self.version])"
-              fieldPath: ".version"
             - rule: "!(has(self.layout) && self.layout == 'Combined') || (self.proposers.replicas == 2)"
               message: "spec.proposers.replicas must be omitted when spec.layout is Combined, because the acceptors have all roles. Use spec.acceptors.replicas. (rule layout-fields)"
               messageExpression: "'spec.proposers.replicas must be omitted when spec.layout is Combined, because the acceptors have all roles. Use spec.acceptors.replicas. Given: %s (rule layout-fields).'.format([self.layout])"
@@ -6398,10 +6394,6 @@ spec:
               message: "spec.preferredLeaders must list only existing nodes with the proposer role: proposers, or acceptors in the Combined layout. (rule preferred-leaders)"
               messageExpression: "'spec.preferredLeaders must list only existing nodes with the proposer role: proposers, or acceptors in the Combined layout. Given: %s (rule preferred-leaders).'.format([self.preferredLeaders])"
               fieldPath: ".preferredLeaders"
-            - rule: "!has(self.preferredLeaders) || size(self.preferredLeaders) == 0 || !self.version.matches('^0+[.]0*[0-5][.]')"
-              message: "spec.version must be 0.6.0 or later to use spec.preferredLeaders. (rule preferred-leaders-version)"
-              messageExpression: "'spec.version must be 0.6.0 or later to use spec.preferredLeaders. Given: %s (rule preferred-leaders-version).'.format([self.version])"
-              fieldPath: ".version"
             - rule: "self.acceptors.allowEven || self.acceptors.replicas % 2 == 1"
               message: "spec.acceptors.replicas must be odd: an even number adds no fault tolerance. To allow it, set spec.acceptors.allowEven: true. (rule acceptors-odd)"
               messageExpression: "'spec.acceptors.replicas must be odd: an even number adds no fault tolerance. To allow it, set spec.acceptors.allowEven: true. Given: %s (rule acceptors-odd).'.format([self.acceptors.replicas])"
@@ -6534,10 +6526,6 @@ spec:
               message: "spec.consensus.autoCompactionRetention must be a number of revisions when spec.consensus.autoCompactionMode is revision, and a duration or at most 87600 hours when it is periodic. (rule retention-mode)"
               messageExpression: "'spec.consensus.autoCompactionRetention must be a number of revisions when spec.consensus.autoCompactionMode is revision, and a duration or at most 87600 hours when it is periodic. Given: %s and %s (rule retention-mode).'.format([self.consensus.autoCompactionRetention, self.consensus.autoCompactionMode])"
               fieldPath: ".consensus.autoCompactionRetention"
-            - rule: "!has(self.tls.source) || self.tls.source == 'None' || !self.version.matches('^0+[.]0*[0-3][.]')"
-              message: "spec.tls.source must be None unless spec.version is 0.4.0 or later: older nodes have no TLS. (rule tls-version)"
-              messageExpression: "'spec.tls.source must be None unless spec.version is 0.4.0 or later: older nodes have no TLS. Given: %s and %s (rule tls-version).'.format([(has(self.tls.source) ? self.tls.source : 'no source'), self.version])"
-              fieldPath: ".tls.source"
             - rule: "has(self.tls.issuerRef) == ((has(self.tls.source) ? self.tls.source : 'no source') == 'CertManager')"
               message: "spec.tls.issuerRef is required when spec.tls.source is CertManager, and not allowed otherwise. (rule tls-source)"
               messageExpression: "'spec.tls.issuerRef is required when spec.tls.source is CertManager, and not allowed otherwise. Given: %s (rule tls-source).'.format([(has(self.tls.source) ? self.tls.source : 'no source')])"
@@ -6562,26 +6550,10 @@ spec:
               message: "spec.bootstrap.fromBackup must have at most one of at, revision and name. (rule bootstrap-state)"
               messageExpression: "'spec.bootstrap.fromBackup must have at most one of at, revision and name. Given: %s (rule bootstrap-state).'.format([((has(self.bootstrap.fromBackup.at) ? 1 : 0) + (has(self.bootstrap.fromBackup.revision) ? 1 : 0) + (has(self.bootstrap.fromBackup.name) ? 1 : 0))])"
               fieldPath: ".bootstrap.fromBackup"
-            - rule: "!(has(self.backup) || has(self.bootstrap)) || !self.version.matches('^0+[.]0*[0-4][.]')"
-              message: "spec.version must be 0.5.0 or later with spec.backup or spec.bootstrap: older nodes have no archive. (rule backup-version)"
-              messageExpression: "'spec.version must be 0.5.0 or later with spec.backup or spec.bootstrap: older nodes have no archive. Given: %s (rule backup-version).'.format([self.version])"
-              fieldPath: ".version"
-            - rule: "!self.version.matches('^0+[.]0*[0-5][.]') || !((has(self.backup) && (has(self.backup.destination.s3) && (has(self.backup.destination.s3.caSecret) || has(self.backup.destination.s3.addressing)))) || (has(self.bootstrap) && ((has(self.bootstrap.fromBackup.destination.s3) && (has(self.bootstrap.fromBackup.destination.s3.caSecret) || has(self.bootstrap.fromBackup.destination.s3.addressing))) || has(self.bootstrap.fromBackup.timeline) || (has(self.bootstrap.fromBackup.allowEmpty) && self.bootstrap.fromBackup.allowEmpty))))"
-              message: "spec.version must be 0.6.0 or later with caSecret, addressing, allowEmpty or timeline: older nodes lack them. (rule backup-fields-version)"
-              messageExpression: "'spec.version must be 0.6.0 or later with caSecret, addressing, allowEmpty or timeline: older nodes lack them. Given: %s (rule backup-fields-version).'.format([self.version])"
-              fieldPath: ".version"
             - rule: "!has(self.learners.serviceAccount) || !has(self.learners.serviceAccount.name) || !has(self.learners.serviceAccount.annotations) || size(self.learners.serviceAccount.annotations) == 0"
               message: "spec.learners.serviceAccount.name cannot be combined with annotations. Annotate the existing ServiceAccount directly. (rule service-account)"
               messageExpression: "'spec.learners.serviceAccount.name cannot be combined with annotations. Annotate the existing ServiceAccount directly. Given: %s (rule service-account).'.format([self.learners.serviceAccount.name])"
               fieldPath: ".learners.serviceAccount.name"
-            - rule: "!has(self.quotas) || size(self.quotas) == 0 || !self.version.matches('^0+[.]0*[0-4][.]')"
-              message: "spec.version must be 0.5.0 or later with spec.quotas: older nodes have no prefix quotas. (rule quota-version)"
-              messageExpression: "'spec.version must be 0.5.0 or later with spec.quotas: older nodes have no prefix quotas. Given: %s (rule quota-version).'.format([self.version])"
-              fieldPath: ".version"
-            - rule: "!has(self.replicaOf) || !self.version.matches('^0+[.]0*[0-5][.]')"
-              message: "spec.version must be 0.6.0 or later with spec.replicaOf: older nodes cannot replicate a cluster. (rule replica-version)"
-              messageExpression: "'spec.version must be 0.6.0 or later with spec.replicaOf: older nodes cannot replicate a cluster. Given: %s (rule replica-version).'.format([self.version])"
-              fieldPath: ".version"
             - rule: "!has(self.replicaOf) || size(self.replicaOf.endpoints) > 0"
               message: "spec.replicaOf.endpoints must have one or more valid URLs, such as https://etcd1:2379. (rule replica-endpoints)"
               messageExpression: "'spec.replicaOf.endpoints must have one or more valid URLs, such as https://etcd1:2379. Given: %s (rule replica-endpoints).'.format([self.replicaOf.endpoints])"
@@ -6664,18 +6636,18 @@ spec:
                 description: "The cluster ID, 16 hexadecimal digits. It is set once, when the cluster forms."
                 type: string
               timeline:
-                description: "The ID of the backup archive's current timeline (history branch): 8 hexadecimal digits. Requires version 0.6.0 or later."
+                description: "The ID of the backup archive's current timeline (history branch): 8 hexadecimal digits."
                 type: string
               backup:
                 description: "What can be restored from the archive. Absent without spec.backup."
                 type: object
                 properties:
                   restorableFrom:
-                    description: "The earliest time from which point-in-time recovery is possible without a gap up to restorableTo. Requires version 0.6.0 or later."
+                    description: "The earliest time from which point-in-time recovery is possible without a gap up to restorableTo."
                     type: string
                     format: date-time
                   restorableTo:
-                    description: "The latest time that can be restored. This field may be up to two minutes behind the backup archive. Requires version 0.6.0 or later."
+                    description: "The latest time that can be restored. This field may be up to two minutes behind the backup archive."
                     type: string
                     format: date-time
                   lastBackup:
@@ -6709,10 +6681,10 @@ spec:
                     type: string
                     default: ""
                   clusterId:
-                    description: "The id of the cluster whose data was restored. Requires version 0.6.0 or later."
+                    description: "The id of the cluster whose data was restored."
                     type: string
                   revision:
-                    description: "The last revision that was restored from the backed-up cluster. Requires version 0.6.0 or later."
+                    description: "The last revision that was restored from the backed-up cluster."
                     type: integer
                     format: int64
                   newSecrets:
@@ -6850,7 +6822,7 @@ spec:
                     type: string
                     default: ""
               clusterVersion:
-                description: "The highest cluster version that a node has reported, such as 0.8. The operator refuses a spec.version below it. Nodes before 0.8.0 report none."
+                description: "The highest cluster version that a node has reported, such as 0.8. The operator refuses a spec.version below it."
                 type: string
               defaults:
                 description: "The version whose defaults the cluster was founded with, and keeps: 0.9, or 0.1 for any earlier one."

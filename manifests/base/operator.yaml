@@ -72,6 +72,10 @@ rules:
   - apiGroups: [""]
     resources: [secrets]
     verbs: [get, create, patch, delete]
+  # A user's Secret is copied only into a namespace whose label consents. In a Role this reads that one namespace.
+  - apiGroups: [""]
+    resources: [namespaces]
+    verbs: [get]
   - apiGroups: [cert-manager.io]
     resources: [certificates]
     verbs: [get, create, patch]

@@ -58,7 +58,7 @@ public sealed class ClusterStartTests
 
         await LoseDisksAsync(site);
 
-        await site.Cluster.UntilLoggedAsync(site.Cluster["learner1"], "has backups of cluster");
+        await site.Cluster.UntilLoggedAsync(site.Cluster["learner1"], "has the newest state of cluster");
         await site.UntilRefusesAsync("logs", "until it is restored.*learner1");
         SetRecovery(site);
         site.SetInitialRoot("first");
