@@ -217,10 +217,9 @@ autoCompactionRetention: 1h
 # the archive's. Must be a whole number from 0 to 2147483647.
 # bumpRevision: 1000000000
 
-# The client URLs of an etcd or of a cluster of this store, which a new cluster replicates; ignored if the store has
-# data of its own or was promoted. A learner with it ignores restore-from. Client nodes read it, and the settings from
-# here to replica-wait. A list; each item must be http://host:port or https://host:port, such as https://etcd1:2379.
-# Default: none.
+# The client URLs of an etcd or of a cluster of this store, which a new cluster replicates. At a primary, those of its
+# standby. A learner with it ignores restore-from. Client nodes read it, and the settings from here to replica-wait. A
+# list; each item must be http://host:port or https://host:port, such as https://etcd1:2379. Default: none.
 # replicaOf:
 
 # The CAs of the source's certificates, as PEM. Must be a text that is not empty. Default: the system's CAs.
@@ -246,7 +245,7 @@ autoCompactionRetention: 1h
 # or a cluster that has restarted may. Must be true or false.
 # replicaAutoResync: false
 
-# For how long a primary that was down waits for its silent standby. If that was promoted, both then accept writes.
+# For how long a primary that was down waits for its silent partner. If that was promoted, both then accept writes.
 # Must be a duration from 1s to 24h, such as 5s or 1m30s. Default: no limit.
 # replicaWait:
 

@@ -27,7 +27,8 @@ public sealed class Feeder
         Routines =
         [
             election, new SourceMonitor(context), new ChangeStream(context), new Switchover(context), new StoreComparison(context),
-            new Resynchronization(context), new FenceKeeper(context), new PartnerWatch(context), new HistoryCopy(context),
+            new Resynchronization(context), new FenceKeeper(context), new PartnerWait(context), new PartnerWatch(context),
+            new HistoryCopy(context),
         ];
     }
 
@@ -50,16 +51,22 @@ public sealed class Feeder
     /// <inheritdoc cref="FeederContext.Members"/>
     public IReadOnlyList<Member> Members { get => context.Members; set => context.Members = value; }
 
-    /// <summary>Whether requests that need a primary must wait, because the partner is asked after all nodes were down.</summary>
-    public bool IsAskingPartner => !context.HasAskedPartner;
+    /// <inheritdoc cref="FeederContext.HoldsRequests"/>
+    public bool IsAskingPartner => context.HoldsRequests;
+
+    /// <inheritdoc cref="FeederContext.HasAskedPartner"/>
+    public bool HasAskedPartner => context.HasAskedPartner;
+
+    /// <inheritdoc cref="FeederContext.HearsPartner"/>
+    public bool HearsPartner => context.HearsPartner;
 
     /// <summary>Whether this cluster would be a primary with its old data after a loss of all its disks.</summary>
-    public bool RestoresItself => context.Options.Source.Length == 0 && Members.Any(member => member.Health.HasRestoreSource);
+    public bool RestoresItself => !context.HasSetting && Members.Any(member => member.Health.HasRestoreSource);
 
     /// <summary>What a waiting cluster waits for; null in other modes.</summary>
     public StartDecision? Start => Mode == ClusterMode.Waiting ? election.Start.Decision : null;
 
-    public IReadOnlyList<ReplicaAdvice> Advice => ReplicaHealth.Advise(Health.Condition, Mode, Start);
+    public IReadOnlyList<ReplicaAdvice> Advice => ReplicaHealth.Advise(Health.Condition, Mode, Start, context.IsPaired);
 
     /// <summary>Why the node must refuse every caller unless the store has authentication enabled; null if it need not.</summary>
     public string? Closure => context switch
@@ -96,20 +103,28 @@ public sealed class Feeder
     public void Refresh() => election.IsStale = true;
 
     /// <summary>What another cluster's probe gets. It must not take a primary that has only started for one that writes.</summary>
-    public SourceProbe Present(ReplicaResult own, string urls) => SourceProbe.Of(context.ClusterId, urls, own) with
+    public SourceProbe Present(ReplicaResult own, string urls, ulong callerId)
     {
-        Replica = IsAskingPartner && !own.State.IsReplica ? own.State with { AwaitsPartner = true } : own.State,
-        IsDetached = ModeRules.ModeOf(own, hasSetting: context.Options.Source.Length > 0) == ClusterMode.Detached,
-        Learners = [.. Members.Where(it => it.IsRunning && it.Roles.Has(Role.Learner)).Select(it => it.Details.IncarnationId)],
-    };
+        context.Hear(callerId);
+        var waits = !own.State.IsReplica && (!HasAskedPartner || ModeRules.ModeOf(own, context.HasSetting) == ClusterMode.AwaitingPartner);
+        return SourceProbe.Of(context.ClusterId, urls, own) with
+        {
+            Name = context.Options.ClusterName,
+            Replica = own.State with { AwaitsPartner = waits },
+            Learners = [.. Members.Where(it => it.IsRunning && it.Roles.Has(Role.Learner)).Select(it => it.Details.IncarnationId)],
+        };
+    }
 
     public SourceEvidence ToEvidence(ProbeSource? probe, IReadOnlyList<string> runningMembers) =>
         new(probe, runningMembers, ObservationAgeMilliseconds)
         {
-            SilenceMilliseconds = context.Now.Since(context.SourceHeardAt),
             OwnId = context.ClusterId,
+            HasSetting = context.HasSetting,
             Date = context.Date,
         };
+
+    public ReplicaPlan PlanNewCopy(ReplicaResult known, ProbeSource probe) =>
+        ReplicaPlans.Reinitialize(known, probe, context.Options.ClusterName);
 
     public ReplicaPlan PlanResync(ProbeSource probe) => ResyncRules.Plan(context, probe);
 

@@ -1,3 +1,4 @@
+using Paxos.Primitives.Encoding;
 using Paxos.Primitives.Modes;
 using Paxos.Store;
 
@@ -125,12 +126,19 @@ public sealed record SourceProbe(ulong ClusterId, long Revision, SourceKind Kind
     /// <summary>The processes of the source's running learners; empty if it is an etcd.</summary>
     public IReadOnlyList<ulong> Learners { get; init; } = [];
 
-    /// <summary>Whether the source is in the mode Detached, which also depends on its settings.</summary>
-    public bool IsDetached { get; init; }
+    /// <inheritdoc cref="FeederOptions.ClusterName"/>
+    public string Name { get; init; } = "";
+
+    internal ClusterVersion Version { get; init; } = ClusterVersion.Initial;
+
+    /// <summary>Whether it has not begun to copy a source.</summary>
+    internal bool IsNew { get; init; }
 
     public static SourceProbe Of(ulong id, string urls, ReplicaResult store) => new(id, store.Revision, SourceKind.Paxos, urls)
     {
         Replica = store.State,
+        Version = store.Version,
+        IsNew = store is { IsBlank: true } or { State: { IsCopying: true, SourceId: 0 } },
         Keys = store.Keys,
         CompactRevision = store.CompactRevision,
     };

@@ -12,7 +12,14 @@ public sealed class FeederContext(FeederOptions options)
 {
     private const long SuspensionMillisecondsMin = 15_000;
 
+    // A standby that runs ends the wait sooner, so after an ordinary start no request is refused.
+    private const long HoldMilliseconds = 3_000;
+
+    // A standby calls twice a second, and a primary every two seconds.
+    private const long HearingMilliseconds = 6_000;
+
     private long changedDate;
+    private Instant? heardAt;
 
     public FeederOptions Options => options;
 
@@ -48,21 +55,41 @@ public sealed class FeederContext(FeederOptions options)
         {
             field = value;
             HasAskedPartner = HasAskedPartner || value.Any(member => member is { IsRunning: true, Health.HasAskedPartner: true });
+            PartnerSeenAt = value.Any(member => member is { IsRunning: true, Health.HearsPartner: true }) ? Now : PartnerSeenAt;
         }
     } = [];
 
-    /// <summary>At a primary: the last probe of each URL of the setting.</summary>
-    public IReadOnlyList<ProbeSource> Partners { get; set; } = [];
+    /// <summary>At a primary: the last probe of each URL that it calls.</summary>
+    public IReadOnlyList<ProbeSource> Probes { get; set; } = [];
+
+    /// <summary>The clusters that have responded to those.</summary>
+    public IEnumerable<SourceProbe> Reached => Probes.Where(probe => probe.Failure is null).Select(probe => probe.Result);
 
     /// <summary>See <see cref="HealthReport.HasAskedPartner"/>.</summary>
-    public bool HasAskedPartner { get; set; } = options.Source.Length == 0;
+    public bool HasAskedPartner { get; set; }
 
-    /// <summary>When a report last said that the source responds, or else when this process first read the state.</summary>
-    public Instant SourceHeardAt { get; private set; }
+    /// <summary>When this process first saw the present wait for the partner.</summary>
+    public Instant WaitSeenAt { get; private set; }
+
+    /// <summary>When any node last heard the partner, or else since when this process knows that it is a paired primary's.</summary>
+    public Instant PartnerSeenAt { get; private set; }
+
+    /// <summary>See <see cref="HealthReport.HearsPartner"/>.</summary>
+    public bool HearsPartner => heardAt is { } at && Now.Since(at) < HearingMilliseconds;
+
+    /// <summary>Whether requests that need a primary wait, instead of being served or refused.</summary>
+    public bool HoldsRequests => !HasAskedPartner || (IsPaired && State.AwaitsPartner && Now.Since(WaitSeenAt) < HoldMilliseconds);
+
+    public bool HasSetting => options.Source.Length > 0;
+
+    public bool IsPaired => PairRules.IsPaired(State, HasSetting);
+
+    /// <summary>This cluster as another one sees it. It must have been read.</summary>
+    public SourceProbe Self => SourceProbe.Of(ClusterId, urls: "", Known!) with { Name = options.ClusterName };
 
     public ReplicaState State => Known?.State ?? ReplicaState.Initial;
 
-    public ClusterMode Mode => ModeRules.ModeOf(Known, hasSetting: Options.Source.Length > 0);
+    public ClusterMode Mode => ModeRules.ModeOf(Known, HasSetting);
 
     public long Revision => Known?.Revision ?? 0;
 
@@ -77,6 +104,15 @@ public sealed class FeederContext(FeederOptions options)
         }
     }
 
+    /// <summary>Notes that another cluster has called or responded.</summary>
+    public void Hear(ulong clusterId)
+    {
+        if (State is { IsReplica: false, Partner: { } partner } && partner.ClusterId == clusterId)
+        {
+            heardAt = PartnerSeenAt = Now;
+        }
+    }
+
     public void Observe(ReplicaResult result)
     {
         if (result.State.Sequence < State.Sequence)
@@ -84,9 +120,9 @@ public sealed class FeederContext(FeederOptions options)
             return;
         }
 
-        var isHeard = result.State.Sequence > State.Sequence && !result.State.Report.IsCutOff;
-        SourceHeardAt = Known is null || isHeard ? Now : SourceHeardAt;
-        HasAskedPartner |= !PartnerRules.MustAsk(result);
+        WaitSeenAt = State.AwaitsPartner ? WaitSeenAt : Now;
+        PartnerSeenAt = IsPaired ? PartnerSeenAt : Now;
+        HasAskedPartner |= !PairRules.IsPaired(result.State, HasSetting);
         HasSeenReport |= Known is not null && result.State.Report != State.Report;
         if (result.State.Sequence > State.Sequence)
         {

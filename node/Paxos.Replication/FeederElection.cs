@@ -18,6 +18,7 @@ internal sealed class FeederElection(FeederContext context) : FeederRoutine(cont
 
     // Callers are refused until this node sees that the users have arrived.
     private const long RightsPollMilliseconds = 200;
+    private const long FirstReadPollMilliseconds = 50;
 
     private Instant readableSince;
 
@@ -49,8 +50,14 @@ internal sealed class FeederElection(FeederContext context) : FeederRoutine(cont
             Start.OnFailure(problem);
         }
 
+        // Requests wait for the first read.
+        if (Context.Known is null)
+        {
+            return [new Pause(FirstReadPollMilliseconds, () => Context.Known is not null)];
+        }
+
         var sequence = State.Sequence;
-        if (failed is StoreCall && Context.Options.Source.Length == 0 && !State.IsReplica)
+        if (failed is StoreCall && !Context.HasSetting && !State.IsReplica)
         {
             return [WaitAsPrimary(IdleMilliseconds)];
         }
@@ -94,7 +101,7 @@ internal sealed class FeederElection(FeederContext context) : FeederRoutine(cont
 
         var probe = new ProbeSource();
         yield return probe;
-        Start.OnProbe(probe.Result);
+        Start.OnProbe(probe.Result, Context.Self);
         yield return Start.Decision == StartDecision.Copy
             ? new StoreCall(new StartReplica(Context.Options.Source))
             : WaitAsPrimary(SourceMonitor.IntervalMilliseconds);

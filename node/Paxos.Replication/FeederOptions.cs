@@ -7,6 +7,9 @@ namespace Paxos.Replication;
 /// <param name="Source">The URLs of the setting <c>replica-of</c>, separated by commas; empty without it.</param>
 public sealed record FeederOptions(string Name, string Source)
 {
+    /// <summary>The name by which the other cluster of a pair records this one.</summary>
+    public string ClusterName { get; init; } = "";
+
     /// <summary>The largest key with its value. The promoted cluster would refuse to update a larger one.</summary>
     public int EntryBytesMax { get; init; } = StoreLimits.EntryBytesMax;
 
@@ -34,7 +37,7 @@ public sealed record FeederOptions(string Name, string Source)
     /// <summary>Whether the node shows its source a certificate, and admits callers without one.</summary>
     public bool LacksCertificateCheck { get; init; }
 
-    /// <summary>For how long a primary waits for a silent standby; null for no limit.</summary>
+    /// <summary>For how long a primary waits for a silent partner; null for no limit.</summary>
     public long? PartnerWaitMilliseconds { get; init; }
 
     /// <summary>The store's quota; 0 for none.</summary>

@@ -2,41 +2,40 @@ using Paxos.Store;
 
 namespace Paxos.Replication;
 
-/// <summary>Makes a standby known to its primary, and copies the source's history of promotions.</summary>
+/// <summary>Copies the source's name and its history of promotions, which a promotion of this cluster continues.</summary>
 internal sealed class HistoryCopy(FeederContext context) : FeederWorker(context, FeederTask.History)
 {
-    // A source that runs 0.8 at the initial cluster version ignores the introduction while a member is absent.
-    private const long IntroductionPauseMilliseconds = 2_000;
+    /// <summary>The next command; null if nothing is to be copied now.</summary>
+    public static ReplicaOperation? FindCommand(FeederContext context, Tenure tenure)
+    {
+        var state = context.State;
+        if (!tenure.MayFollow || tenure.Probe is not { Kind: SourceKind.Paxos } source || source.ClusterId != state.SourceId)
+        {
+            return null;
+        }
+
+        if (PairRules.NamesPartner(context.Self) && PairRules.IsOutdated(state.Partner, source))
+        {
+            return new SetPartner(state.Sequence, new(source.Name, source.ClusterId));
+        }
+
+        // A history describes the data, so a promotion is copied when its revision is reached, and never unlearned.
+        return source.Replica.History is { Last: { } theirs } history && history != state.History
+            && (theirs.Kind == PromotionKind.Start || context.Revision >= theirs.FirstRevision - 1)
+            && state.History.Last?.Outranks(theirs) != true
+                ? new CopyHistory(history) { Epoch = tenure.Epoch }
+                : null;
+    }
 
     private protected override IEnumerable<FeederCall> Work()
     {
-        if (FindNewHistory() is { } history)
+        if (FindCommand(Context, Tenure) is { } command)
         {
-            yield return new StoreCall(new CopyHistory(history) { Epoch = Tenure.Epoch });
+            yield return new StoreCall(command);
+            yield break;
         }
-        else if (FindIntroduction() is { } introduction)
-        {
-            yield return new CommandSource(introduction);
-            ClearProblem();
-            yield return Wait(IntroductionPauseMilliseconds, () => FindNewHistory() is not null);
-        }
-        else
-        {
-            ClearProblem();
-            yield return Wait(IdleMilliseconds, () => FindNewHistory() is not null || FindIntroduction() is not null);
-        }
+
+        ClearProblem();
+        yield return Wait(IdleMilliseconds, () => FindCommand(Context, Tenure) is not null);
     }
-
-    private RecordStandby? FindIntroduction() => Tenure.IsInContact
-        ? PartnerRules.FindIntroduction(State, Context.ClusterId, Tenure.Probe!, Context.Date)
-        : null;
-
-    // A history describes the data, so a promotion is copied when its revision is reached, and never unlearned.
-    private PromotionHistory? FindNewHistory() =>
-        Tenure.MayFollow && State.SourceId == Tenure.Probe!.ClusterId
-        && Tenure.Probe.Replica.History is { Last: { } theirs } history && history != State.History
-        && (theirs.Kind == PromotionKind.Start || Context.Revision >= theirs.FirstRevision - 1)
-        && State.History.Last?.Outranks(theirs) != true
-            ? history
-            : null;
 }

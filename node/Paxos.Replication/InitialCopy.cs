@@ -26,6 +26,12 @@ internal sealed class InitialCopy(FeederContext context, FeederWorker worker)
     {
         var probe = new ProbeSource();
         yield return probe;
+        if (!PairRules.MayCopy(probe.Result, context.ClusterId))
+        {
+            yield return worker.Wait(SourceMonitor.IntervalMilliseconds);
+            yield break;
+        }
+
         var lowest = context.Revision == KeyValueStore.FirstRevision ? KeyValueStore.FirstRevision : context.State.BaseRevision;
         var high = probe.Result.Revision;
         if (high < lowest)

@@ -1,95 +1,72 @@
-using Paxos.Primitives;
 using Paxos.Primitives.Modes;
 using Paxos.Store;
 
 namespace Paxos.Replication;
 
-/// <summary>On every client node of a primary: asks each URL of <c>replica-of</c>, and follows <see cref="PartnerRules"/>.</summary>
+/// <summary>On every client node of a primary: calls each URL of <c>replica-of</c>, and applies <see cref="PairRules"/>.</summary>
 internal sealed class PartnerWatch(FeederContext context) : FeederRoutine(context)
 {
     private const long IntervalMilliseconds = 2_000;
-    private const long WaitingIntervalMilliseconds = 500;
+    private const long WaitingIntervalMilliseconds = 250;
 
     // An etcd succeeds nobody, and each new login costs a password hash.
     private const long SlowIntervalMilliseconds = 20_000;
 
-    // A partner that was no standby is asked for this long after a start.
-    private const long AskingMilliseconds = 2_000;
-
-    private Instant? askingSince;
-    private Instant? waitingSince;
-
     private protected override bool IsObsolete => !IsNeeded();
+
+    // Without the setting, a promoted cluster still calls its former source, which may have no way to call it.
+    private (string Urls, ulong ClusterId) Target => Context.HasSetting
+        ? (Context.Options.Source, 0)
+        : (State.Partner?.ClusterId == State.SourceId ? State.Source : "", State.SourceId);
 
     private protected override IEnumerable<FeederCall> Run()
     {
-        waitingSince = State.AwaitsPartner ? waitingSince ?? Context.Now : null;
         if (!IsNeeded())
         {
-            Context.Partners = [];
+            Context.Probes = [];
             yield return new Pause(IdleMilliseconds, IsNeeded);
             yield break;
         }
 
-        askingSince ??= Context.Now;
-        var own = Context.Known!;
-        var probes = EtcdMembers.Split(Context.Options.Source).Distinct().Select(url => new ProbeSource { Target = At(url) }).ToList();
+        var before = Context.Self;
+        var (urls, clusterId) = Target;
+        var probes = EtcdMembers.Split(urls).Distinct().Select(url => new ProbeSource { Target = At(url, clusterId) }).ToList();
         yield return new CallPartners(probes);
-        Context.Partners = probes;
-        var isStarting = own.State.AwaitsPartner || !Context.HasAskedPartner;
-        if ((FindDemotion(own, probes, isStarting) ?? (ReplicaOperation?)FindWait(own.State, probes, isStarting)) is { } command)
+        Context.Probes = probes;
+        foreach (var other in Context.Reached.DistinctBy(it => it.ClusterId).ToList())
         {
-            yield return new StoreCall(command);
-            yield break;
-        }
-
-        if (!Context.HasAskedPartner && !PartnerRules.ListHeard(probes).Any() && Context.Now.Since(askingSince.Value) < AskingMilliseconds)
-        {
-            yield return new Pause(WaitingIntervalMilliseconds / 2, () => Context.HasAskedPartner);
-            yield break;
-        }
-
-        Context.HasAskedPartner = true;
-        foreach (var call in own.State.AwaitsPartner ? [] : Supersede(own, probes).Concat(RecordStandbys(own, probes)))
-        {
-            yield return call;
+            Context.Hear(other.ClusterId);
+            foreach (var call in Meet(before, other))
+            {
+                yield return call;
+            }
         }
 
         var isSlow = probes.TrueForAll(probe => probe.Failure is { } failure
             ? failure.NeedsLogin || failure.Condition == ReplicaCondition.SourceIsSelf
             : probe.Result.Kind == SourceKind.Etcd);
-        var pause = own.State.AwaitsPartner ? WaitingIntervalMilliseconds : isSlow ? SlowIntervalMilliseconds : IntervalMilliseconds;
-        yield return new Pause(pause, () => State.Epoch != own.State.Epoch || State.AwaitsPartner != own.State.AwaitsPartner);
+        var pause = Context.HoldsRequests ? WaitingIntervalMilliseconds : isSlow ? SlowIntervalMilliseconds : IntervalMilliseconds;
+        yield return new Pause(pause, () => State.Sequence != before.Replica.Sequence);
     }
 
     private protected override IEnumerable<FeederCall> Recover(FeederCall failed, ReplicaProblem problem) =>
-        [new Pause(WaitingIntervalMilliseconds, () => false)];
+        [new Pause(IntervalMilliseconds, () => false)];
 
-    private DemoteSource? FindDemotion(ReplicaResult own, List<ProbeSource> probes, bool isStarting) => PartnerRules.ListHeard(probes)
-        .Select(other => PartnerRules.FindDemotion(own, Context.ClusterId, other, isStarting, Context.Date))
-        .FirstOrDefault(demotion => demotion is not null);
-
-    private SetPartnerWait? FindWait(ReplicaState own, List<ProbeSource> probes, bool isStarting)
+    private IEnumerable<FeederCall> Meet(SourceProbe before, SourceProbe other)
     {
-        var hasTimeLeft = !(Context.Now.Since(waitingSince ?? Context.Now) >= Context.Options.PartnerWaitMilliseconds);
-        var awaitsStandby = hasTimeLeft && PartnerRules.FindSilentStandby(own, probes) is not null;
-        var waits = isStarting && (awaitsStandby || PartnerRules.FindWaitingSuccessor(own, probes) is not null);
-        return waits == own.AwaitsPartner ? null : new(own.Sequence, waits);
+        if (PairRules.Decide(before, other, Context.Date) is { } own)
+        {
+            yield return new StoreCall(own);
+        }
+        else if (PairRules.Decide(other, Context.Self, Context.Date) is { } theirs)
+        {
+            // This cluster's term only rises, so the command needs no newer state of it.
+            yield return new CallPartners([new CommandSource(theirs) { Target = At(other.Urls, other.ClusterId) }]);
+            Context.Probes = [];
+        }
     }
 
-    // The other cluster may not name this one, or may not reach it.
-    private IEnumerable<FeederCall> Supersede(ReplicaResult own, List<ProbeSource> probes) =>
-        from other in PartnerRules.ListHeard(probes).DistinctBy(it => it.ClusterId)
-        let demotion = PartnerRules.FindDemotionOf(other, own.State, Context.ClusterId, Context.Date)
-        where demotion is not null
-        select new CallPartners([new CommandSource(demotion) { Target = At(other.Urls) }]);
+    private SourceIdentity At(string url, ulong clusterId) => new(url, clusterId, Context.ClusterId);
 
-    private IEnumerable<FeederCall> RecordStandbys(ReplicaResult own, List<ProbeSource> probes) =>
-        PartnerRules.ListNewRecords(own.State, Context.ClusterId, probes).Select(it => new StoreCall(it));
-
-    private SourceIdentity At(string url) => new(url, ClusterId: 0, Context.ClusterId);
-
-    // Removing the setting ends a wait.
-    private bool IsNeeded() =>
-        Context.Known is { IsBlank: false, State.IsReplica: false } && (Context.Options.Source.Length > 0 || State.AwaitsPartner);
+    private bool IsNeeded() => Context.Known is { IsBlank: false, State.IsReplica: false } && Target.Urls.Length > 0;
 }

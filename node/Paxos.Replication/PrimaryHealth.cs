@@ -1,4 +1,5 @@
 using Paxos.Primitives.Modes;
+using Paxos.Store;
 
 namespace Paxos.Replication;
 
@@ -6,50 +7,56 @@ namespace Paxos.Replication;
 internal static class PrimaryHealth
 {
     private const string Failover = ReplicaHealth.Failover;
+    private const string Forget = "'paxosctl replica forget'";
 
-    public static ReplicaHealth Of(FeederContext context) => context.Mode switch
+    // Longer than a restart of the partner's nodes, or an election there.
+    private const long AwayMillisecondsMin = 20_000;
+
+    public static ReplicaHealth Of(FeederContext context) => context switch
     {
-        ClusterMode.AwaitingPartner => new(ReplicaCondition.AwaitingPartner, DescribeWait(context)),
-        ClusterMode.Detached => new(
-            ReplicaCondition.Detached,
-            $"this cluster was detached from {context.State.Source} for an exercise. It accepts writes, but /readyz/writable fails. To "
-            + $"discard them and be a standby again, run 'paxosctl replica reinit'. Only if the source is lost, run {Failover}"),
-        _ when IgnoresSetting(context) => new(
+        { Mode: ClusterMode.AwaitingPartner } => new(
+            ReplicaCondition.AwaitingPartner, context.IsPaired ? DescribeWait(context) : DescribeYielding(context)),
+        _ when context.Reached.FirstOrDefault(PairRules.IsWriting) is { } rival => new(
+            ReplicaCondition.Ignored,
+            $"there are two primaries: {rival.Urls} of replica-of accepts writes too, and is not this cluster's standby. Keep applications "
+            + "away from it. To make it the standby, give it replica-of, and run 'paxosctl replica reinit' there. Otherwise remove the "
+            + "setting here"),
+        { State.Partner: { } partner } when context.Now.Since(context.PartnerSeenAt) > AwayMillisecondsMin => new(
+            ReplicaCondition.PartnerAway,
+            $"the cluster accepts writes, but does not hear its partner {partner}{DescribeFailure(context)}, and would wait for it after "
+            + $"a stop of all nodes: start or repair the partner. If it is gone for good, run {Forget}"),
+        { HasSetting: true, State.IsInitial: true } => new(
             ReplicaCondition.Ignored,
             $"replica-of is ignored, because the store has data of its own. If {context.Options.Source} is this cluster's standby, repair "
             + "that one, and keep this data. Otherwise remove the setting. A cluster becomes a replica only from empty data folders"),
-        _ => new(ReplicaCondition.Primary, $"the cluster is not a replica, and accepts writes{DescribeSilence(context)}"),
+        _ => new(ReplicaCondition.Primary, "the cluster is not a replica, and accepts writes"),
     };
 
     public static ReplicaHealth OfSuperseded(FeederContext context)
     {
-        var successor = context.State.Source.Length > 0 ? context.State.Source : $"cluster {context.State.SourceId:x16}";
-        var setting = context.State.Source.Length + context.Options.Source.Length == 0 ? ", give it replica-of" : "";
+        var state = context.State;
+        var successor = state.Source.Length > 0 ? state.Source : $"cluster {state.SourceId:x16}";
+        var setting = state.Source.Length == 0 && !context.HasSetting ? "Give it replica-of first. " : "";
+        var count = state.SharedRevision is { } shared ? $", with {Math.Max(0, context.Revision - shared)} that exist only here" : "";
         return new(
             ReplicaCondition.Superseded,
-            $"{successor} has been the primary in this cluster's absence, so this one has stopped at revision {context.Revision}. Save "
-            + $"its last writes with 'paxosctl snapshot save FILE'{setting}, and run 'paxosctl replica reinit' to make it a standby. If "
-            + $"its data is the better, stop the other cluster, and run {Failover}");
+            $"{successor} has been the primary in this cluster's absence, so this one has stopped at revision {context.Revision}{count}. "
+            + $"{setting}Save its last writes with 'paxosctl snapshot save FILE', and run 'paxosctl replica reinit' to make it a standby. "
+            + $"If its data is the better, stop the other cluster, and run {Failover}");
     }
 
-    private static bool IgnoresSetting(FeederContext context) => context.Options.Source.Length > 0 && context.State.IsInitial
-        && !PartnerRules.ListHeard(context.Partners).Any(it => PartnerRules.IsStandbyOf(context.ClusterId, it.Replica));
+    private static string DescribeWait(FeederContext context) =>
+        $"this cluster was down, and its partner {context.State.Partner?.ToString() ?? context.Options.Source} may have been promoted "
+        + $"meanwhile{DescribeFailure(context)}, so it serves only serializable reads: start the partner, and let one of the two call the "
+        + $"other. Only if no application uses the partner, run {Failover}, or {Forget} if it is gone for good";
 
-    private static string DescribeSilence(FeederContext context) =>
-        PartnerRules.FindSilentStandby(context.State, context.Partners) is { Failure: { } failure }
-            ? $". Its standby cannot be asked ({failure.Detail.TrimEnd('.')}), so after a stop of all nodes it would wait for that"
+    private static string DescribeYielding(FeederContext context) =>
+        $"this cluster has data of its own, and its replica-of names another primary, {context.Options.Source}, so it serves only "
+        + "serializable reads. To discard its data and be that one's standby, run 'paxosctl replica reinit'. To go on as a cluster of its "
+        + "own, remove replica-of";
+
+    private static string DescribeFailure(FeederContext context) =>
+        context.Probes.Select(probe => probe.Failure).OfType<ReplicaProblem>().MaxBy(it => it.NeedsLogin) is { } failure
+            ? $" ({failure.Detail.TrimEnd('.')})"
             : "";
-
-    private static string DescribeWait(FeederContext context)
-    {
-        if (PartnerRules.FindWaitingSuccessor(context.State, context.Partners) is { } successor)
-        {
-            return $"{successor.Urls} was promoted in this cluster's absence, and has restarted too: see 'paxosctl replica status' there";
-        }
-
-        var detail = PartnerRules.FindSilentStandby(context.State, context.Partners)?.Failure!.Detail.TrimEnd('.') ?? "it is being asked";
-        return $"this cluster was down, and its standby may have been promoted meanwhile ({detail}), so it serves only serializable "
-            + $"reads: start the standby, or correct replica-of and its login. Only if no application uses the standby, run {Failover}. "
-            + "If there is no standby any more, remove replica-of";
-    }
 }

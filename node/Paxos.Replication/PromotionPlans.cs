@@ -1,12 +1,12 @@
+using Paxos.Primitives.Encoding;
 using Paxos.Primitives.Modes;
 using Paxos.Store;
 
 namespace Paxos.Replication;
 
 /// <summary>An administrator's request for a promotion.</summary>
-/// <param name="Kind">What a forced promotion is meant to be; null if the administrator has not said it.</param>
 /// <param name="SourceRevision">The stopped source's last revision, as the administrator confirms it; 0 for none.</param>
-public readonly record struct PromotionRequest(bool IsForced, PromotionKind? Kind = null, long SourceRevision = 0);
+public readonly record struct PromotionRequest(bool IsForced, long SourceRevision = 0);
 
 /// <summary>What is known of the source when a promotion is decided.</summary>
 /// <param name="Probe">A probe that has just ended; null if the source was not asked.</param>
@@ -14,16 +14,15 @@ public readonly record struct PromotionRequest(bool IsForced, PromotionKind? Kin
 /// <param name="AgeMilliseconds">The time since the feeder last saw both clusters equal, and during a fence also the fence.</param>
 public sealed record SourceEvidence(ProbeSource? Probe, IReadOnlyList<string> RunningMembers, long AgeMilliseconds)
 {
-    /// <summary>For how long the source is known not to have responded.</summary>
-    public long SilenceMilliseconds { get; init; }
-
     public ulong OwnId { get; init; }
+
+    /// <summary>Whether the node has <c>replica-of</c>.</summary>
+    public bool HasSetting { get; init; }
 
     /// <summary>Unix time in milliseconds.</summary>
     public long Date { get; init; }
 
-    /// <summary>A refusal is a response too.</summary>
-    public bool IsAbsent => Probe?.Failure is { Condition: not ReplicaCondition.SourceDenied };
+    internal SourceProbe? Seen => Probe is { Failure: null } ? Probe.Result : null;
 }
 
 /// <summary>Decides on promotions (rules Y8 and Y9 in protocol.md). The store checks each command again against its state.</summary>
@@ -32,13 +31,10 @@ public static class PromotionPlans
     /// <summary>A stopped etcd cannot be asked. This is enough to stop it, and little to clear its alarm and use it unseen.</summary>
     public const long FenceAgeMillisecondsMax = 180_000;
 
-    /// <summary>The silence after which force alone means a failover.</summary>
-    public const long SilenceMillisecondsMin = 15_000;
-
     public static ReplicaPlan Promote(ReplicaResult known, PromotionRequest request, SourceEvidence source)
     {
         var state = known.State;
-        if (state.Rules.AcceptsWrites && !(state.IsDetached && request is { IsForced: true, Kind: PromotionKind.Failover }))
+        if (state.Rules.AcceptsWrites)
         {
             return state.History.Last?.Kind is null or PromotionKind.Start && state.SourceId == 0 ? ReplicaPlans.NotReplica : new(null);
         }
@@ -54,37 +50,62 @@ public static class PromotionPlans
             return new(new PromoteReplica(state.Term) { Promotion = Draft(PromotionKind.Switchover, source) });
         }
 
-        var kind = request.Kind ?? (source.IsAbsent ? PromotionKind.Failover : PromotionKind.Detachment);
-        if (!request.IsForced || (state.AwaitsPartner && request.Kind is null && kind != PromotionKind.Failover))
+        if ((request.IsForced ? FindRival(state, source) : blocker) is { } refusal)
         {
-            return new(null, blocker);
+            return new(null, refusal);
         }
 
-        var seen = source.Probe is { Failure: null } probe ? probe.Result.Revision : 0;
-        var highest = new[] { known.Revision, FailoverMark.Of(state.Term), state.Report.SourceRevision, seen }.Max();
-        var revision = Math.Max(RevisionJump.Above(highest, source.Date), FailoverMark.FindRevisionMin(state, highest));
-        var force = new ForcePromotion(revision) { Promotion = Draft(kind, source) };
-        return new(force, blocker)
-        {
-            IsFailover = kind == PromotionKind.Failover,
-            IsEarly = request.Kind is null && source.IsAbsent && state.IsReplica && source.SilenceMilliseconds < SilenceMillisecondsMin,
-            Mark = (kind, state.Report.Kind) is (PromotionKind.Failover, SourceKind.Paxos)
-                ? FailoverMark.CreateCommand(force.Revision)
-                : null,
-        };
+        var highest = new[] { known.Revision, state.Report.SourceRevision, source.Seen?.Revision ?? 0 }.Max();
+        var revision = RevisionJump.Above(highest, source.Date);
+        return new(new ForcePromotion(revision) { Promotion = Draft(PromotionKind.Failover, source) }, blocker);
     }
 
-    private static Promotion? Draft(PromotionKind kind, SourceEvidence source)
+    /// <summary>Plans <c>replica forget</c>. It begins a term, so that a partner that was promoted unseen loses when it returns.</summary>
+    /// <param name="partnerId">The only partner to forget; 0 for any.</param>
+    public static ReplicaPlan Forget(ReplicaResult known, ulong partnerId, SourceEvidence source) => known.State switch
     {
-        var knownTerm = source.Probe is { Failure: null } probe ? probe.Result.Replica.History.Last?.Term : null;
-        return source.OwnId == 0 ? null : new(kind, source.OwnId, source.Date) { Term = knownTerm ?? 0 };
+        { IsReplica: true } => new(null, "this cluster is not the primary: run the command at the primary"),
+        { Partner: null, Standbys: [] } => new(Command: null),
+        var it when partnerId != 0 && it.Partner?.ClusterId != partnerId => new(Command: null),
+        _ when known.Version < ClusterVersion.NamedPartner => ReplicaPlans.NeedsUpgrade,
+        { AwaitsPartner: true } it when FindRival(it, source) is { } rival => new(null, rival),
+        var it => new(new SetPartner(it.Sequence, Partner: null, it.History.Promote(Draft(PromotionKind.Start, source), 0, 0).Last)),
+    };
+
+    // Rule 4 of the pair. A refused login is a response too. An etcd is never told of a promotion, so its owner must stop it anyway.
+    private static string? FindRival(ReplicaState state, SourceEvidence source)
+    {
+        if (state is { IsReplica: true, Report.Kind: SourceKind.Etcd })
+        {
+            return null;
+        }
+
+        if (state is { Mode: ClusterMode.Superseded, Source: "" } && !source.HasSetting)
+        {
+            return $"cluster {state.SourceId:x16} has replaced this one, which cannot ask whether that still runs: give this cluster "
+                + "replica-of with the other's URLs";
+        }
+
+        var finding = source.Seen switch
+        {
+            { } it when PairRules.IsWriting(it) => $"{it.Urls} is a primary, and responds",
+            { } it when state.IsReplica && !PairRules.Follows(it.Replica, source.OwnId) => $"{it.Urls} responds",
+            null when source.Probe?.Failure is { NeedsLogin: true } failure => $"the other cluster responds ({failure.Detail})",
+            _ => null,
+        };
+        var switchover = state.Mode == ClusterMode.Standby ? "run" : "make this one its standby by 'paxosctl replica reinit', and then run";
+        return finding is null
+            ? null
+            : $"{finding}: to swap roles, {switchover} 'paxosctl replica switchover'. To give up its writes, first stop all of its nodes";
     }
+
+    private static Promotion Draft(PromotionKind kind, SourceEvidence source) =>
+        new(kind, source.OwnId, source.Date) { Term = source.Seen?.Replica.History.Last?.Term ?? 0 };
 
     private static string? FindStageBlocker(ReplicaState state) => state switch
     {
         { Mode: ClusterMode.Superseded } => "another cluster was promoted in this one's absence: see 'paxosctl replica status'",
-        { Mode: ClusterMode.Detached } => "this cluster was detached for an exercise, and lacks its source's writes since",
-        { Mode: ClusterMode.AwaitingPartner } => "its standby may have been promoted: see 'paxosctl replica status'",
+        { Mode: ClusterMode.AwaitingPartner } => "another cluster may be the primary: see 'paxosctl replica status'",
         { Fault: not null } => "the replication has stopped: see 'paxosctl replica status'",
         { Stage: ReplicaStage.Fenced } => null,
         { Stage: ReplicaStage.Checking or ReplicaStage.Fencing } =>
@@ -99,7 +120,7 @@ public static class PromotionPlans
 
     private static string? FindSourceBlocker(ReplicaResult known, PromotionRequest request, SourceEvidence source)
     {
-        var seen = source.Probe is { Failure: null } ? source.Probe.Result : null;
+        var seen = source.Seen;
         if (seen is not null && !SourceFence.IsComplete(seen, source.Probe!.Target.OwnId, known))
         {
             return ReplicaPlans.FenceIsGone;

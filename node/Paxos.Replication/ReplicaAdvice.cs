@@ -26,4 +26,7 @@ public enum ReplicaAdvice
 
     /// <summary>Only if the source is lost: remove it from the settings, and restore a backup.</summary>
     Restore,
+
+    /// <summary>Only if the primary's partner is gone for good: run <c>replica forget</c> at the primary.</summary>
+    Forget,
 }

@@ -22,7 +22,7 @@ public sealed record ReplicaHealth(ReplicaCondition Condition, string Sentence)
     public bool IsHealthy => Condition < ReplicaCondition.Lagging;
 
     /// <summary>The steps that the sentence names, the most cautious first; empty where no command or setting of a replica helps.</summary>
-    internal static ReplicaAdvice[] Advise(ReplicaCondition condition, ClusterMode mode, StartDecision? start = null)
+    internal static ReplicaAdvice[] Advise(ReplicaCondition condition, ClusterMode mode, StartDecision? start, bool isPaired)
     {
         ReplicaAdvice[] ifLost = mode switch
         {
@@ -42,8 +42,11 @@ public sealed record ReplicaHealth(ReplicaCondition Condition, string Sentence)
                 [ReplicaAdvice.Resynchronize, ReplicaAdvice.Reinitialize, ReplicaAdvice.ForcePromote],
             ReplicaCondition.SourceCompacted or ReplicaCondition.SourceRestored or ReplicaCondition.Diverged
                 when mode != ClusterMode.Copying => [ReplicaAdvice.Reinitialize, ReplicaAdvice.ForcePromote],
-            ReplicaCondition.Superseded or ReplicaCondition.Detached => [ReplicaAdvice.Reinitialize, ReplicaAdvice.ForcePromote],
-            ReplicaCondition.AwaitingPartner => [ReplicaAdvice.ReachSource, ReplicaAdvice.ForcePromote],
+            ReplicaCondition.Superseded => [ReplicaAdvice.Reinitialize, ReplicaAdvice.ForcePromote],
+            ReplicaCondition.AwaitingPartner when isPaired => [ReplicaAdvice.ReachSource, ReplicaAdvice.ForcePromote, ReplicaAdvice.Forget],
+            ReplicaCondition.AwaitingPartner => [ReplicaAdvice.Reinitialize],
+            ReplicaCondition.PartnerAway => [ReplicaAdvice.ReachSource, ReplicaAdvice.Forget],
+            ReplicaCondition.SourceRefuses => [ReplicaAdvice.ReachSource, ReplicaAdvice.Forget],
             ReplicaCondition.Fenced => [ReplicaAdvice.Promote, ReplicaAdvice.UndoFence],
             _ => [],
         };
@@ -99,15 +102,11 @@ public sealed record ReplicaHealth(ReplicaCondition Condition, string Sentence)
 
     private static ReplicaHealth OfWaiting(ReplicaStart start, string source) => start switch
     {
-        { Problem: { } problem } => Of(problem, ClusterMode.Waiting),
-        { IsSourceDetached: true } => new(
-            ReplicaCondition.SourceUnreachable,
-            $"{source} was detached from {start.Upstream} for an exercise, and lacks the writes since. If that was this cluster, "
-            + $"{Restore}, or run {Failover} at {source}"),
         { Decision: StartDecision.WaitForPromotion } => new(
-            ReplicaCondition.SourceUnreachable,
-            $"{source} is itself a replica, and has not been seen to follow its source {start.Upstream}. If that was this cluster, "
-            + $"run {Failover} at {source}, or {Restore}"),
+            ReplicaCondition.SourceRefuses,
+            $"{source} is itself a replica, and only a primary can have a standby. If its source was this cluster, run {Failover} at "
+            + $"{source}, or {Restore}. Otherwise set replica-of to the primary"),
+        { Problem: { } problem } => Of(problem, ClusterMode.Waiting),
         _ => new(ReplicaCondition.Copying, $"connecting to {source}"),
     };
 
@@ -130,7 +129,7 @@ public sealed record ReplicaHealth(ReplicaCondition Condition, string Sentence)
     private static ReplicaHealth Of(ReplicaProblem problem, ClusterMode mode)
     {
         var detail = problem.Detail.TrimEnd('.');
-        var ifLost = Advise(problem.Condition, mode) switch
+        var ifLost = Advise(problem.Condition, mode, start: null, isPaired: false) switch
         {
             [_, ReplicaAdvice.Restore, ..] => $"; if the source is lost, {Restore}",
             [_, ReplicaAdvice.ForcePromote, ..] => $"; if the source is lost, run {Failover}",
@@ -145,6 +144,9 @@ public sealed record ReplicaHealth(ReplicaCondition Condition, string Sentence)
             ReplicaCondition.SourceReplaced => $"{detail}: correct replica-of{ifLost}. Only if that other cluster has the data that you "
                 + $"need, {Reinitialize}",
             ReplicaCondition.SourceIsSelf => $"{detail}: set replica-of to the client URLs of another cluster",
+            ReplicaCondition.SourceRefuses when mode != ClusterMode.Waiting =>
+                $"{detail}. This cluster keeps its data, and gets no changes. After a change of replica-of, {Reinitialize}. To do without "
+                + "it, remove it; 'paxosctl snapshot save FILE' keeps its state",
             ReplicaCondition.NoSpace => $"the source's data does not fit, and keys can be deleted only there. The replica {detail}",
             ReplicaCondition.NoFeeder => $"nothing is replicated ({detail}): check this cluster with 'paxosctl status'",
             _ => detail,

@@ -14,14 +14,6 @@ public sealed record ReplicaPlan(ReplicaOperation? Command, string Blocker = "")
 
     /// <summary>Whether the fence must be undone before the refusal, because the feeder may never see what this node has seen.</summary>
     public bool EndsFence => IsRefused && Blocker == ReplicaPlans.FenceIsGone;
-
-    public bool IsFailover { get; init; }
-
-    /// <summary>Whether the request must be decided again later, because the source may only pause.</summary>
-    public bool IsEarly { get; init; }
-
-    /// <summary>For a failover: a second command, by which an old primary without a history learns that it is superseded.</summary>
-    public ReplicaOperation? Mark { get; init; }
 }
 
 /// <summary>Decides on fences and new copies. The store checks each command again against its state.</summary>
@@ -33,6 +25,8 @@ public static class ReplicaPlans
     internal const string FenceIsGone = "the fence was lifted at the source: wait until the replica is Streaming, and switch again";
 
     internal static readonly ReplicaPlan NotReplica = new(null, "this cluster is not a replica: run the command at the replica");
+
+    internal static readonly ReplicaPlan NeedsUpgrade = new(null, "this command needs the cluster version 0.9: upgrade all nodes first");
 
     private static readonly ReplicaPlan Done = new(Command: null);
 
@@ -66,31 +60,32 @@ public static class ReplicaPlans
 
     /// <summary>Plans a new copy. It discards the replica's data, so the source must be there.</summary>
     /// <param name="probe">A completed probe of whichever cluster is at the source's address now.</param>
-    public static ReplicaPlan Reinitialize(ReplicaResult known, ProbeSource probe) => known.State switch
+    /// <param name="ownName">See <see cref="FeederOptions.ClusterName"/>.</param>
+    public static ReplicaPlan Reinitialize(ReplicaResult known, ProbeSource probe, string ownName)
     {
-        { IsReplica: false, Mode: not ClusterMode.Detached } => NotReplica,
-        { HoldsFence: true } => new(null, "the source is fenced: run 'paxosctl replica fence --undo' first"),
-        { Stage: ReplicaStage.Copying, SourceId: 0 } => Done,
-        _ when probe.Failure is { } failure => new(null, $"the source cannot be read ({failure.Detail}): make it available first"),
-        { History.Last: { Jump: > 0 } own } it when probe.Result.Revision < own.FirstRevision && own.ClusterId == probe.Target.OwnId =>
-            new(new ReinitializeReplica(it.Term) { Rewinds = true }),
-        _ when known.Revision > KeyValueStore.FirstRevision && probe.Result.Revision < known.Revision + 2 =>
-            new(null, ReplicaHealth.DescribeLowRevision(probe.Result.Revision, known.Revision + 2)),
-        var state => new(new ReinitializeReplica(state.Term)),
-    };
+        var own = SourceProbe.Of(probe.Target.OwnId, urls: "", known) with { Name = ownName, IsNew = true };
+        return known.State switch
+        {
+            { Rules.AcceptsWrites: true } => NotReplica,
+            { AwaitsPartner: true } when !PairRules.NamesPartner(own) => NeedsUpgrade,
+            { HoldsFence: true } => new(null, "the source is fenced: run 'paxosctl replica fence --undo' first"),
+            { Stage: ReplicaStage.Copying, SourceId: 0 } => Done,
+            _ when probe.Failure is { } failure => new(null, $"the source cannot be read ({failure.Detail}): make it available first"),
+            _ when PairRules.Follows(probe.Result.Replica, own.ClusterId) =>
+                new(null, $"{probe.Result.Urls} follows this cluster, so neither would have a source: promote one of the two first"),
+            _ when PairRules.FindRefusal(probe.Result, own) is { } refusal => new(null, refusal),
+            var it when known.Revision == KeyValueStore.FirstRevision || probe.Result.Revision >= known.Revision + 2 =>
+                new(new ReinitializeReplica(it.Term)),
+
+            // A restore has made the revision jump, and the source has never followed that.
+            { AwaitsPartner: true } it => new(new ReinitializeReplica(it.Term) { Rewinds = true }),
+            _ => new(null, ReplicaHealth.DescribeLowRevision(probe.Result.Revision, known.Revision + 2)),
+        };
+    }
 
     /// <summary>How many revisions exist here and not at the source, by the two histories; null if they do not tell.</summary>
-    public static long? CountOwnRevisions(ReplicaResult known, SourceProbe source)
-    {
-        var (own, other) = (known.State.History, source.Replica.History);
-        if (own.ListAfterFork(other) is not { } mine || other.ListAfterFork(own) is not { } theirs || (mine, theirs) is ([], []))
-        {
-            return null;
-        }
-
-        var fork = mine.Take(1).Concat(theirs.Take(1)).Min(it => it.PreviousRevision);
-        return Math.Max(0, known.Revision - fork - mine.Sum(it => it.Jump));
-    }
+    public static long? CountOwnRevisions(ReplicaResult known, SourceProbe source) =>
+        known.State.History.FindSharedRevision(source.Replica.History) is { } shared ? Math.Max(0, known.Revision - shared) : null;
 
     /// <summary>Plans a fence or a switchover. A complete fence is confirmed only by the source (rule Y8 in protocol.md).</summary>
     /// <param name="probe">A probe that has just ended.</param>

@@ -1,18 +1,18 @@
-using Paxos.Primitives;
 using Paxos.Primitives.Modes;
 using Paxos.Store;
 
 namespace Paxos.Replication;
 
-/// <summary>Probes the source: measures the lag, and notices a source that was restored or a fence that is not as it should be.</summary>
+/// <summary>
+/// Probes the source: applies <see cref="PairRules"/> to it, measures the lag, and notices a source that was restored or a fence that is
+/// not as it should be.
+/// </summary>
 internal sealed class SourceMonitor(FeederContext context) : FeederWorker(context, FeederTask.Monitor)
 {
     public const long IntervalMilliseconds = 500;
 
     // The readers of a demoted cluster wait until it follows its successor.
     private const long PromotionPollMilliseconds = 50;
-
-    private (FeederReport? Report, Instant At) previous;
 
     private protected override long RetryMillisecondsMax => 1_000;
 
@@ -37,6 +37,18 @@ internal sealed class SourceMonitor(FeederContext context) : FeederWorker(contex
             yield return undo;
         }
 
+        foreach (var call in Introduce(source).Concat(CheckAdmission(source)))
+        {
+            yield return call;
+        }
+
+        if (State.IsCopying && !PairRules.MayCopy(source, Context.ClusterId))
+        {
+            Tenure.Probe = null;
+            yield return Wait(PromotionPollMilliseconds);
+            yield break;
+        }
+
         // A source can restart between two probes.
         if (Tenure.Report.Witness is { } witness && !source.Learners.Contains(witness))
         {
@@ -46,7 +58,11 @@ internal sealed class SourceMonitor(FeederContext context) : FeederWorker(contex
 
         ClearProblem();
         Tenure.Probe = source;
-        AddSample(source, startedAt);
+        if (!source.Replica.IsReplica || PairRules.Follows(source.Replica, Context.ClusterId))
+        {
+            Tenure.AddSample(source.Revision, startedAt);
+        }
+
         Tenure.Report = Tenure.Report with
         {
             Kind = State.HoldsFence ? Tenure.Report.Kind : source.Kind,
@@ -67,25 +83,44 @@ internal sealed class SourceMonitor(FeederContext context) : FeederWorker(contex
     private protected override FeederCall? OnProblem(ReplicaProblem problem)
     {
         Tenure.Probe = null;
-        Tenure.Report = Tenure.Report with { IsCutOff = true };
+        Tenure.Report = Tenure.Report with { IsCutOff = problem.Condition != ReplicaCondition.SourceRefuses };
         return null;
     }
 
-    // A source that follows a third cluster is only as current as its own report says. The two clusters' clocks may differ, so a report
-    // counts when it is new, and is dated by the probe before it. A source that copies again has not measured its lag.
-    private void AddSample(SourceProbe source, Instant startedAt)
+    // The own state is read again, because another node may have promoted this cluster since.
+    private IEnumerable<FeederCall> Introduce(SourceProbe source)
     {
-        var report = source.Replica.Report;
-        if (!source.Replica.IsReplica || source.Replica.SourceId == Context.ClusterId)
+        if (FindCommand(source) is null)
         {
-            Tenure.AddSample(source.Revision, startedAt);
-        }
-        else if (!source.Replica.IsCopying && previous.Report is not null && previous.Report != report)
-        {
-            Tenure.AddSample(source.Revision, previous.At.Plus(-report.LagMilliseconds - IntervalMilliseconds));
+            yield break;
         }
 
-        previous = (report, startedAt);
+        yield return new StoreCall(new ReadReplicaState());
+        if (FindCommand(source) is { } command)
+        {
+            yield return new CommandSource(command);
+        }
+    }
+
+    // A copy that has not begun has no source yet. A primary of version 0.8 ends its wait only by itself.
+    private ReplicaOperation? FindCommand(SourceProbe source) =>
+        PairRules.Decide(source, Context.Self with { Replica = State with { SourceId = source.ClusterId } }, Context.Date) is { } command
+        && (command is not SetPartnerWait || PairRules.NamesPartner(source))
+            ? command
+            : null;
+
+    // Until the own cluster version has risen, its log cannot record the condition.
+    private IEnumerable<FeederCall> CheckAdmission(SourceProbe source)
+    {
+        if (State.Mode == ClusterMode.Superseded || !PairRules.NamesPartner(Context.Self))
+        {
+            yield break;
+        }
+
+        if (PairRules.FindRefusal(source, Context.Self) is { } refusal)
+        {
+            yield return Fail(ReplicaCondition.SourceRefuses, refusal);
+        }
     }
 
     private StoreCall? ReviewFence(ReplicaResult before, SourceProbe source)

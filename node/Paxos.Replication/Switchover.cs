@@ -87,7 +87,9 @@ internal sealed class Switchover : StageWorker
             yield return MoveTo(ReplicaStage.Streaming);
         }
 
-        bool IsCopyComplete() => State.Stage == ReplicaStage.Replaying && Context.Revision >= target;
+        // A promotion without the source's history could not supersede that cluster.
+        bool IsCopyComplete() => State.Stage == ReplicaStage.Replaying && Context.Revision >= target
+            && Tenure.MayFollow && HistoryCopy.FindCommand(Context, Tenure) is null;
     }
 
     // A right that was taken away does not wait for the next poll. Nor does a new lease, whose time a failover needs.

@@ -18,27 +18,25 @@ public readonly record struct ModeRules(bool AcceptsWrites, bool ServesReads, Us
         ClusterMode.Switching => new(AcceptsWrites: false, ServesReads: true, UserOwner.Source, IsRestorable: true),
         ClusterMode.Primary => new(AcceptsWrites: true, ServesReads: true, UserOwner.Cluster, IsRestorable: true),
         ClusterMode.Superseded => new(AcceptsWrites: false, ServesReads: true, UserOwner.Cluster, IsRestorable: true),
-        ClusterMode.Detached => new(AcceptsWrites: true, ServesReads: true, UserOwner.Cluster, IsRestorable: true),
         ClusterMode.AwaitingPartner => new(AcceptsWrites: false, ServesReads: true, UserOwner.Cluster, IsRestorable: true),
     };
 
     /// <summary>The mode of a store that has started.</summary>
     public static ClusterMode ModeOf(ReplicaState state) => state.Stage switch
     {
-        ReplicaStage.Primary when state.AwaitsPartner => ClusterMode.AwaitingPartner,
-        ReplicaStage.Primary => state.IsDetached ? ClusterMode.Detached : ClusterMode.Primary,
+        ReplicaStage.Primary => state.AwaitsPartner ? ClusterMode.AwaitingPartner : ClusterMode.Primary,
         ReplicaStage.Copying or ReplicaStage.Replaying => ClusterMode.Copying,
         ReplicaStage.Streaming or ReplicaStage.Checking when state.IsDemotedByFailover => ClusterMode.Superseded,
         ReplicaStage.Streaming => state.Report.AwaitsPromotion ? ClusterMode.Switching : ClusterMode.Standby,
         ReplicaStage.Checking or ReplicaStage.Fencing or ReplicaStage.Fenced or ReplicaStage.Unfencing => ClusterMode.Switching,
     };
 
-    /// <summary>The mode at a client node. With <c>replica-of</c> a blank store waits, and without it an exercise has ended.</summary>
+    /// <summary>The mode at a client node. With <c>replica-of</c> a blank store waits, and an exercise is no primary.</summary>
     /// <param name="known">Null while the node has not read the store.</param>
     public static ClusterMode ModeOf(ReplicaResult? known, bool hasSetting) => known switch
     {
         null or { IsBlank: true } => hasSetting ? ClusterMode.Waiting : ClusterMode.Primary,
-        { State.Mode: ClusterMode.Detached } when !hasSetting => ClusterMode.Primary,
+        { State.IsDetached: true } when hasSetting => ClusterMode.AwaitingPartner,
         _ => known.State.Mode,
     };
 

@@ -5,13 +5,13 @@ namespace Paxos.Store;
 /// <summary>How a cluster became the primary. The numbers are serialized, and the names are shown.</summary>
 public enum PromotionKind
 {
-    /// <summary>It was the primary when its first standby called.</summary>
+    /// <summary>It was the primary when its first standby called, or when it forgot its partner.</summary>
     Start = 0,
 
     Switchover = 1,
     Failover = 2,
 
-    /// <summary>An exercise. It begins a new lineage, so it stops no other cluster.</summary>
+    /// <summary>An exercise of version 0.8. It has begun a new lineage, so it stops no other cluster.</summary>
     Detachment = 3,
 }
 
@@ -60,17 +60,37 @@ public readonly record struct PromotionHistory(ValueList<Promotion> Entries)
             // An exercise has turned into a real failover.
             (PromotionKind.Failover, { Kind: PromotionKind.Detachment } last) when last.ClusterId == request.ClusterId =>
                 Entries is [.., var before, _] ? before.Lineage : sourceId,
-            _ => Last?.Lineage ?? sourceId,
+            _ => Last?.Lineage ?? (sourceId == 0 ? request.ClusterId : sourceId),
         };
         return With(request with { Lineage = lineage, Term = term });
     }
 
-    /// <summary>The entries after the last one that both have; null if they have none in common.</summary>
-    public IReadOnlyList<Promotion>? ListAfterFork(PromotionHistory other) =>
-        Entries.Any(other.Entries.Contains) ? [.. Entries.Reverse().TakeWhile(it => !other.Entries.Contains(it)).Reverse()] : null;
+    /// <summary>
+    /// The revision above which this history's store has what the other's lacks, with its jumps counted as shared; null if the two have
+    /// not forked from a common entry.
+    /// </summary>
+    public long? FindSharedRevision(PromotionHistory other)
+    {
+        var (mine, theirs) = (ListAfterFork(other), other.ListAfterFork(this));
+        return Entries.Any(other.Entries.Contains) && mine.Count + theirs.Count > 0
+            ? mine.Take(1).Concat(theirs.Take(1)).Min(it => it.PreviousRevision) + mine.Sum(it => it.Jump)
+            : null;
+    }
+
+    private List<Promotion> ListAfterFork(PromotionHistory other) =>
+        [.. Entries.Reverse().TakeWhile(it => !other.Entries.Contains(it)).Reverse()];
 }
 
-/// <summary>What a primary has seen of a standby in its term.</summary>
+/// <summary>The other cluster of a pair.</summary>
+/// <param name="Name">It comes from that cluster's settings, and so outlives its disks. Empty if the cluster has not told it.</param>
+public sealed record Partner(string Name, ulong ClusterId)
+{
+    public const int NameLengthMax = 512;
+
+    public override string ToString() => Name.Length > 0 ? Name : $"cluster {ClusterId:x16}";
+}
+
+/// <summary>What a primary at the cluster version 0.8 has seen of a standby in its term.</summary>
 /// <param name="Url">The URL of <c>replica-of</c> at which it was seen; empty if it has only called.</param>
 /// <param name="ClusterId">0 if the cluster at that URL is no standby.</param>
 public readonly record struct KnownStandby(string Url, ulong ClusterId)

@@ -73,13 +73,24 @@ public sealed record DemoteSource(ulong SuccessorId, string SuccessorUrls, long 
 
     /// <summary>For a failover: what both clusters' histories say of it; null if one has none.</summary>
     public Supersession? Supersession { get; init; }
+
+    /// <inheritdoc cref="ReplicaState.SharedRevision"/>
+    public long? SharedRevision { get; init; }
 }
 
-/// <summary>At a primary: records a standby.</summary>
+/// <summary>Records the partner, or forgets it and ends the wait for it. Nothing happens if the state has changed since the plan.</summary>
+/// <param name="Term">What the history gets; null for nothing. The store adds the revisions.</param>
+public sealed record SetPartner(long Sequence, Partner? Partner, Promotion? Term = null) : ReplicaOperation;
+
+/// <summary>At a primary: jumps to a revision within its term, and compacts there.</summary>
+/// <param name="Date">Unix time in milliseconds.</param>
+public sealed record RaiseRevision(long Sequence, long Revision, long Date) : ReplicaOperation;
+
+/// <summary>At a primary whose cluster version has no <see cref="SetPartner"/>: records a standby.</summary>
 /// <param name="Term">The last entry of the primary's history, or its first one if it has none.</param>
 public sealed record RecordStandby(Promotion Term, KnownStandby Standby) : ReplicaOperation;
 
-/// <summary>At a primary: begins or ends the mode AwaitingPartner, unless the state has changed since the partner was asked.</summary>
+/// <summary>At a primary: begins or ends the mode AwaitingPartner, unless the state has changed since the plan.</summary>
 public sealed record SetPartnerWait(long Sequence, bool Waits) : ReplicaOperation;
 
 /// <summary>At the source: undoes the demotion of this term, or prevents it if it has not arrived yet.</summary>
@@ -165,5 +176,5 @@ public sealed record ReplicaResult(long Revision, long Keys, ReplicaState State,
     public SummaryPage? Summaries { get; init; }
 
     /// <summary>The cluster version, which also decides how the result is encoded.</summary>
-    internal ClusterVersion Version { get; init; } = ClusterVersion.Initial;
+    public ClusterVersion Version { get; init; } = ClusterVersion.Initial;
 }

@@ -88,21 +88,27 @@ public sealed record ReplicaState
     /// <summary>Who may write (rule Y9 in protocol.md). A replica has its source's, up to its own revision.</summary>
     public PromotionHistory History { get; init; }
 
-    /// <summary>The standbys of this cluster's last term as the primary.</summary>
+    /// <summary>The other cluster of the pair: a primary's standby, or a standby's primary. A change of roles keeps it.</summary>
+    public Partner? Partner { get; init; }
+
+    /// <summary>The standbys that were recorded before <see cref="Partner"/> could be.</summary>
     public ValueList<KnownStandby> Standbys { get; init; }
 
-    /// <summary>Whether this primary was down, and does not know yet that no standby was promoted meanwhile.</summary>
+    /// <summary>Whether this primary takes no writes, because another cluster may be the primary.</summary>
     public bool AwaitsPartner { get; init; }
 
     /// <summary>The last time that this cluster was superseded; null if that is not recorded.</summary>
     public Supersession? Supersession { get; init; }
 
+    /// <summary>At a superseded cluster: the revisions above this one exist only here. Null if that is not known.</summary>
+    public long? SharedRevision { get; init; }
+
     /// <summary>How often the store has gone back to its first revision. Each time, all watches end.</summary>
     public long Rewinds { get; init; }
 
-    /// <summary>Whether it was promoted for an exercise, and has not been paired with a standby of its own since.</summary>
-    public bool IsDetached =>
-        History.Last?.Kind == PromotionKind.Detachment && !Standbys.Any(it => it is { Url.Length: > 0, ClusterId: not 0 });
+    /// <summary>Whether version 0.8 has promoted it for an exercise, and it has not been paired with a standby of its own since.</summary>
+    public bool IsDetached => this is { IsReplica: false, Partner: null, History.Last.Kind: PromotionKind.Detachment }
+        && !Standbys.Any(it => it is { Url.Length: > 0, ClusterId: not 0 });
 
     /// <summary>Whether the cluster undoes its fence by itself. A complete one waits for its owner, unless it is a switchover's.</summary>
     public bool HasFenceDeadline => Stage == ReplicaStage.Fencing || (HoldsFence && FenceOptions.Promotes);

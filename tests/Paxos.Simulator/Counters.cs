@@ -427,6 +427,18 @@ internal sealed class Counters
     /// <summary>Slow clusters whose nodes all stayed ready.</summary>
     public long SteadyProbes { get; set; }
 
+    /// <summary>Boots of a primary whose partner had been promoted in its absence.</summary>
+    public long ReplacedBoots { get; set; }
+
+    /// <summary>Meetings of two primaries, after which one was superseded.</summary>
+    public long Supersessions { get; set; }
+
+    /// <summary>Those whose winner had the lower revision.</summary>
+    public long RaisedRevisions { get; set; }
+
+    /// <summary>Clusters that were refused as a standby or as a second primary.</summary>
+    public long RefusedClusters { get; set; }
+
     /// <summary>Adds another run's counts to these.</summary>
     public void Add(Counters other)
     {

@@ -119,7 +119,7 @@ assembly_of() {
 start_seeds() {
   local preset first=$((1 + (PAXOS_SEED - 1) % 900000))
   for preset in mixed:70 faults:4 changes:4 users:2 views:1 quotas:1 values:2 slow:2 leases:2 archive:4 watches:6 flow:4 distance:6 \
-    replicas:4 gray:6 thin:1 health:4; do
+    replicas:4 gray:6 thin:1 health:4 pair:6; do
     start "$3-simulator-${preset%:*}" "$DOTNET" "$(assembly_of Paxos.Simulator)" \
       --preset "${preset%:*}" --seeds $(($1 * ${preset#*:})) --first-seed $((first + $2 * ${preset#*:}))
   done

@@ -1,81 +1,83 @@
 /*
- * Who is the primary among three clusters; see docs/internals/models.md. A question to another cluster and its effect are one step, and
- * any question may get no response. The rules are those of node/Paxos.Replication/PartnerRules.cs and PromotionHistory.cs.
+ * Who is the primary of a pair; see docs/internals/models.md. A call and its effects are one step, except that the end of a wait may be on
+ * its way for any time. The rules are those of node/Paxos.Replication/PairRules.cs, PartnerWait.cs and PromotionPlans.cs.
  */
 #include "rules.h"
 
-#define CLUSTERS 3
-
-/* How many promotions, restores and disks that go back there are in all. */
+/* How many promotions, new clusters and disks that go back there are in all. */
 #ifndef EVENTS
 #define EVENTS 2
 #endif
 
+#define NOBODY 2
+#define THIRD 99
+
 /* Each rule has the property that fails without it. check.sh reads these lines. */
 mtype = {
-  higher_term_stops,              /* one_primary */
-  cluster_breaks_ties,            /* one_primary */
-  successor_tells,                /* one_primary */
-  standby_copies_history,         /* one_primary */
-  standby_tells,                  /* no_older_term */
-  term_is_from_clock,             /* later_force_prevails */
-  term_is_above_known,            /* later_force_prevails */
-  start_asks_partner,             /* no_write_after_return */
-  standby_is_recorded,            /* no_write_after_return */
-  switchover_records_standby,     /* no_write_after_return */
-  start_awaits_standby,           /* no_write_after_return */
-  start_awaits_higher_term,       /* no_write_after_return */
-  start_yields,                   /* start_stops_nobody */
-  waiting_term_stops_nobody,      /* start_stops_nobody */
-  yielded_term_stops_nobody,      /* start_stops_nobody */
-  detachment_begins_lineage,      /* stranger_stops_nobody */
-  restore_begins_lineage,         /* stranger_stops_nobody */
-  only_standby_is_awaited         /* no_needless_wait */
+  standby_is_recorded,            /* no_replaced_write */
+  other_name_is_refused,          /* no_replaced_write */
+  new_standby_takes_place,        /* no_needless_wait */
+  higher_term_wins,               /* one_writer */
+  waiting_term_counts,            /* last_choice_wins */
+  term_is_from_clock,             /* last_choice_wins */
+  term_is_above_known,            /* last_choice_wins */
+  forget_takes_term,              /* last_choice_wins */
+  winner_jumps,                   /* revision_rises */
+  start_waits,                    /* no_replaced_write */
+  survivor_waits,                 /* no_replaced_write */
+  start_voids_calls,              /* no_replaced_write */
+  either_call_counts,             /* no_needless_wait */
+  restored_cluster_yields,        /* no_restored_write */
+  term_does_not_yield,            /* stranger_stops_nobody */
+  force_is_refused                /* no_force_beside_primary */
 };
 
-mtype = { one_primary, no_older_term, later_force_prevails, no_write_after_return, start_stops_nobody, stranger_stops_nobody };
-mtype = { no_needless_wait, Primary, Standby, Superseded };
+mtype = { no_replaced_write, no_needless_wait, one_writer, last_choice_wins, revision_rises };
+mtype = { no_restored_write, stranger_stops_nobody, no_force_beside_primary, Primary, New, Standby, Superseded };
 
-/* A cluster's replicated state, and what no node knows: the lineage that it truly has, and when its term began. */
+/* A cluster's replicated state. Lineage 0 is that of a cluster without a term. true_partner is what the record should be. */
 typedef Disk {
   mtype mode;
-  byte source, lineage, term, holder, known, known_term, standbys;
-  byte true_lineage, began, began_known;
-  bool had_standby, had_right_clock
+  bool waits;
+  byte id, source, partner, true_partner, lineage, term, holder, known_term, revision
 };
 
-Disk disk[CLUSTERS];
+Disk disk[2];
 Disk copy;
-byte copied = CLUSTERS;
+byte copied = NOBODY;
+byte events, ids = 2;
+short skew[2];
 
-/* Bit masks of clusters. A cluster is asking from a start of all its nodes until its first write. */
-byte running = 7, asking, names[CLUSTERS];
+/* Bit masks of sites: which run, which have replica-of, and to which the end of a wait is on its way. */
+byte running = 3, naming, released;
 
-/* For each primary, the clusters that have been its standbys in its term. */
-byte has_called[CLUSTERS];
+/* What no node knows: the owner's last choice, the site whose promotion the other has not learnt of, and which sites were replaced. */
+byte chosen = 0, unseen = NOBODY, replaced, ran_on;
 
-/* For each cluster, its standbys that were promoted while it was down and still remember that. */
-byte replaced_by[CLUSTERS];
-byte events, lineages = CLUSTERS;
-
-#define is_primary(c) (disk[c].mode == Primary)
-#define writes(c) (is_primary(c) && IN(running, c) && !IN(asking, c))
-#define are_related(a, b) (disk[a].lineage == disk[b].lineage)
-#define are_truly_related(a, b) (disk[a].true_lineage == disk[b].true_lineage)
-#define wins_tie(a, b) (HAS(cluster_breaks_ties) && disk[a].term == disk[b].term && disk[a].holder > disk[b].holder)
-#define outranks(a, b) (are_related(a, b) && (disk[a].term > disk[b].term || wins_tie(a, b)))
-#define is_waiting(c) (is_primary(c) && IN(asking, c))
-#define follows(standby, c) (disk[standby].mode == Standby && disk[standby].source == c)
-#define has_yielded(other, c) (disk[other].mode == Superseded && disk[other].source == c && disk[other].known_term <= disk[c].term)
-#define both_run(a, b) (a != b && IN(running, a) && IN(running, b))
+#define other(c) (1 - (c))
+#define add(set, c) set = set | ONLY(c)
+#define remove(set, c) set = set & ~ONLY(c)
 #define higher(a, b) ((a) > (b) -> (a) : (b))
+#define clock(c) (20 + 3 * events + skew[c])
+#define is_primary(c) (disk[c].mode == Primary)
+#define writes(c) (is_primary(c) && IN(running, c) && !disk[c].waits)
+#define are_related (disk[0].lineage != 0 && disk[0].lineage == disk[1].lineage)
+#define is_later(a, b) (disk[a].term > disk[b].term || (disk[a].term == disk[b].term && disk[a].holder > disk[b].holder))
+#define outranks(a, b) (are_related && disk[a].mode != Superseded && is_later(a, b))
+#define follows(a, b) (!is_primary(a) && disk[a].source == disk[b].id)
+#define is_namesake(a, b) (disk[b].partner != THIRD && disk[a].mode == New && HAS(new_standby_takes_place))
+#define admits(b, a) (disk[b].partner == 0 || disk[b].partner == disk[a].id || is_namesake(a, b))
+#define takes_standby(b) (is_primary(b) && !(disk[b].waits && disk[b].lineage == 0))
+#define may_call(c) (running == 3 && IN(naming, c))
+#define may_happen (events < EVENTS)
 
 inline assign(to, from) {
   to.mode = from.mode;
+  to.waits = from.waits;
+  to.id = from.id;
   to.source = from.source;
-  to.standbys = from.standbys;
-  to.had_standby = from.had_standby;
-  to.known = from.known;
+  to.partner = from.partner;
+  to.true_partner = from.true_partner;
   to.known_term = from.known_term;
   assign_history(to, from)
 }
@@ -84,233 +86,248 @@ inline assign_history(to, from) {
   to.lineage = from.lineage;
   to.term = from.term;
   to.holder = from.holder;
-  assign_truth(to, from)
+  to.revision = from.revision
 }
 
-inline assign_truth(to, from) {
-  to.true_lineage = from.true_lineage;
-  to.began = from.began;
-  to.began_known = from.began_known;
-  to.had_right_clock = from.had_right_clock
+inline take_term(c) {
+  disk[c].term = (HAS(term_is_above_known) -> higher(disk[c].term, disk[c].known_term) + 1 : 0);
+  disk[c].term = higher(disk[c].term, (HAS(term_is_from_clock) -> clock(c) : 0));
+  disk[c].holder = disk[c].id;
+  disk[c].lineage = (disk[c].lineage == 0 -> disk[c].id : disk[c].lineage)
 }
 
-inline forget_promotion(c) {
-  replaced_by[0] = replaced_by[0] & ~ONLY(c);
-  replaced_by[1] = replaced_by[1] & ~ONLY(c);
-  replaced_by[2] = replaced_by[2] & ~ONLY(c)
+/* Only the clocks order a choice after one of which its cluster does not know. */
+inline choose(c) {
+  chosen = (chosen != NOBODY && (unseen != other(c) || skew[c] >= skew[other(c)]) -> c : NOBODY);
+  unseen = c;
+  remove(replaced, c);
+  if
+  :: disk[other(c)].true_partner == disk[c].id -> add(replaced, other(c))
+  :: else
+  fi;
+  ran_on = running & ONLY(other(c))
 }
 
-inline demote(old, teller) {
-  disk[old].mode = Superseded;
-  disk[old].source = teller;
-  disk[old].known = teller;
-  disk[old].known_term = disk[teller].term;
-  asking = asking & ~ONLY(old)
-}
-
-inline supersede(old, teller) {
-  check(stranger_stops_nobody, are_truly_related(old, teller));
-  check(start_stops_nobody, !(writes(old) && (is_waiting(teller) || has_yielded(teller, old))));
-  check(later_force_prevails, disk[teller].began != disk[old].began_known);
-  check(later_force_prevails, disk[teller].began > disk[old].began || !disk[old].had_right_clock);
-  demote(old, teller)
-}
-
-/* A wrong clock is far behind. A superseded cluster knows the term of the one that told it. */
-inline promote(c, is_clock_right) {
+inline promote(c) {
   events++;
-  if
-  :: disk[c].mode == Superseded && outranks(disk[c].known, c) ->
-    disk[c].term = disk[disk[c].known].term;
-    disk[c].began = disk[disk[c].known].began
-  :: else
-  fi;
-  disk[c].term = higher((is_clock_right && HAS(term_is_from_clock) -> 4 * events : 0), (HAS(term_is_above_known) -> disk[c].term + 1 : 0));
-  disk[c].holder = c;
-  disk[c].began_known = disk[c].began;
-  disk[c].began = events;
-  disk[c].had_right_clock = is_clock_right;
+  take_term(c);
   disk[c].mode = Primary;
-  disk[c].known = 0;
+  disk[c].waits = false;
   disk[c].known_term = 0;
-  disk[c].standbys = 0;
-  disk[c].had_standby = false;
-  asking = asking & ~ONLY(c);
-  replaced_by[c] = 0
+  disk[c].partner = (HAS(survivor_waits) -> disk[c].partner : 0);
+  remove(released, c)
 }
 
-inline begin_lineage(c, rule) {
-  disk[c].lineage = (HAS(rule) -> lineages : disk[c].lineage);
-  disk[c].true_lineage = lineages;
-  lineages++;
-  forget_promotion(c)
+/* A site's disks no longer show what the owner has chosen. */
+inline change_disks(c) {
+  events++;
+  chosen = NOBODY;
+  replaced = 0;
+  remove(released, c)
 }
 
-#define replaces(c, old) (follows(c, old) && is_primary(old) && !IN(running, old) && IN(names[old], c) && IN(has_called[old], c))
+inline discard(c, new_mode) {
+  disk[c].mode = new_mode;
+  disk[c].waits = false;
+  disk[c].source = 0;
+  disk[c].partner = 0;
+  disk[c].true_partner = 0;
+  disk[c].lineage = 0;
+  disk[c].term = 0;
+  disk[c].holder = 0;
+  disk[c].known_term = 0;
+  disk[c].revision = 0
+}
 
-/* Only the clock orders a promotion after one of which it does not know. */
-inline fail_over(c, old, is_clock_right) {
+inline supersede(old, winner) {
+  check(last_choice_wins, chosen != old);
+  disk[old].mode = Superseded;
+  disk[old].waits = false;
+  disk[old].source = disk[winner].id;
+  disk[old].known_term = disk[winner].term;
+  remove(released, old);
+  remove(replaced, winner);
+  unseen = NOBODY
+}
+
+/* Rule 1. The copy is one step with the record, because it follows only on that. */
+inline record(p, s) {
   if
-  :: replaces(c, old) && (is_clock_right || !outranks(old, c)) -> replaced_by[old] = replaced_by[old] | ONLY(c)
+  :: disk[p].lineage == 0 ->
+    disk[p].lineage = disk[p].id;
+    disk[p].term = 1;
+    disk[p].holder = disk[p].id
   :: else
   fi;
-  promote(c, is_clock_right);
-  has_called[c] = 0
+  disk[p].partner = (HAS(standby_is_recorded) -> disk[s].id : 0);
+  disk[p].true_partner = disk[s].id;
+  disk[s].mode = Standby;
+  disk[s].source = disk[p].id;
+  disk[s].partner = disk[p].id;
+  disk[s].true_partner = disk[p].id;
+  assign_history(disk[s], disk[p]);
+  unseen = NOBODY
 }
 
-#define counts_for(c, other) (BY(waiting_term_stops_nobody, !is_waiting(other)) && BY(yielded_term_stops_nobody, !has_yielded(other, c)))
-#define may_tell(other, c) ((HAS(standby_tells) || is_primary(other)) && counts_for(c, other))
-
-/* A running primary asks a URL of its replica-of. */
-inline ask(c, other) {
+/* What a primary does when it has met the other cluster. */
+inline decide(p, met, is_caller) {
   if
-  :: outranks(other, c) && HAS(higher_term_stops) && may_tell(other, c) -> supersede(c, other)
-  :: outranks(c, other) && HAS(start_yields) && is_waiting(c) && writes(other) -> demote(c, other)
-  :: outranks(c, other) && HAS(higher_term_stops) && HAS(successor_tells) && writes(c) && writes(other) -> supersede(other, c)
+  :: is_primary(p) && HAS(higher_term_wins) && outranks(met, p) && (HAS(waiting_term_counts) || !disk[met].waits) -> supersede(p, met)
+  :: is_primary(p) && !HAS(waiting_term_counts) && disk[p].waits && are_related && writes(met) && !outranks(met, p) -> supersede(p, met)
   :: else
   fi;
-  check(one_primary, !(writes(c) && writes(other) && are_truly_related(c, other)));
-  check(no_older_term, !(writes(c) && outranks(other, c) && !is_waiting(other) && !has_yielded(other, c)))
-}
-
-#define is_heard(c, other) (IN(responding & names[c] & running, other) && c != other)
-#define is_awaited(c, other) (IN(names[c], other) && !is_heard(c, other) && BY(only_standby_is_awaited, IN(disk[c].standbys, other)))
-#define waits_too(c) (HAS(start_awaits_higher_term) && is_waiting(c))
-#define is_ahead(c, other) (is_heard(c, other) && outranks(other, c) && (counts_for(c, other) || waits_too(other)))
-#define is_rival(c, other) (is_heard(c, other) && writes(other) && are_related(c, other))
-#define holds_back(c, other) \
-  ((HAS(start_awaits_standby) && is_awaited(c, other)) || is_ahead(c, other) || (HAS(start_yields) && is_rival(c, other)))
-#define may_begin(c) (!holds_back(c, 0) && !holds_back(c, 1) && !holds_back(c, 2))
-#define meets_writer(c, other) (is_heard(c, other) && writes(other) && are_truly_related(c, other) && outranks(c, other))
-
-/* One round of a primary that has started. Any of its partners may be silent. */
-inline ask_all(c, responding) {
   if
-  :: may_begin(c) ->
-    check(start_stops_nobody, !meets_writer(c, 0) && !meets_writer(c, 1) && !meets_writer(c, 2));
-    asking = asking & ~ONLY(c)
-  :: else -> check(no_needless_wait, disk[c].had_standby || (names[c] & responding & running) != 0)
+  :: takes_standby(p) && (disk[met].mode == Standby && follows(met, p) || disk[met].mode == New && !is_caller) && admits(p, met) ->
+    record(p, met)
+  :: is_primary(p) && disk[met].mode == Superseded && follows(met, p) && HAS(winner_jumps) ->
+    disk[p].revision = higher(disk[p].revision, disk[met].revision + 1)
+  :: else
+  fi;
+  if
+  :: is_primary(p) && disk[p].waits && follows(met, p) && disk[p].partner == disk[met].id && (is_caller || HAS(either_call_counts)) ->
+    add(released, p)
+  :: else
   fi
 }
 
-#define may_fence(c, source) (writes(source) && are_related(c, source) && !outranks(c, source))
-#define may_follow(c, source) (disk[source].mode != Superseded && are_related(c, source))
-#define may_happen (events < EVENTS)
+#define is_stuck(p) (is_primary(p) && disk[p].waits && !IN(released, p))
+#define should_go_on(p, o, is_caller) \
+  (disk[p].true_partner != THIRD && disk[p].true_partner != 0 \
+    && (follows(o, p) && disk[p].true_partner == disk[o].id || disk[o].mode == New && !is_caller))
+#define is_below(p, o) (is_primary(p) && disk[o].mode == Superseded && follows(o, p) && disk[p].revision <= disk[o].revision)
 
-proctype Cluster(byte c; byte a; byte b) {
-  byte responding;
+/* The caller applies the rules to both, until nothing is left to do. */
+inline call(c, o) {
+  decide(c, o, true);
+  decide(o, c, false);
+  decide(c, o, true);
+  if
+  :: writes(c) && writes(o) && !are_related && (disk[c].lineage == 0 -> HAS(restored_cluster_yields) : !HAS(term_does_not_yield)) ->
+    check(stranger_stops_nobody, disk[c].lineage == 0);
+    disk[c].waits = true
+  :: else
+  fi;
+  check(no_restored_write, !(writes(c) && writes(o) && disk[c].lineage == 0));
+  check(one_writer, !(is_primary(c) && is_primary(o) && are_related));
+  check(no_needless_wait, !(is_stuck(c) && should_go_on(c, o, true)) && !(is_stuck(o) && should_go_on(o, c, false)));
+  check(revision_rises, !is_below(c, o) && !is_below(o, c))
+}
+
+#define may_force(c) (may_happen && IN(running, c) && disk[c].mode != New && !writes(c))
+#define is_switchable(c, o) (may_call(c) && disk[c].mode == Standby && follows(c, o) && writes(o) && disk[o].partner == disk[c].id)
+
+inline fail_over(c) {
+  promote(c);
+  disk[c].revision = higher(clock(c), disk[c].revision + 1);
+  choose(c)
+}
+
+proctype Site(byte c; byte o) {
   do
   /* Applications. */
-  :: d_step { writes(c) -> check(no_write_after_return, replaced_by[c] == 0) }
+  :: d_step { writes(c) -> check(no_replaced_write, !IN(replaced, c) || IN(ran_on, c)) }
 
-  /* All nodes stop, and start. */
+  /* All nodes stop, and start with or without replica-of. A standby keeps the setting. */
   :: d_step { IN(running, c) ->
-      running = running & ~ONLY(c);
-      asking = asking & ~ONLY(c)
+      remove(running, c);
+      remove(ran_on, c)
     }
+  :: d_step { !IN(running, c) && is_primary(c) -> naming = naming ^ ONLY(c) }
   :: d_step { !IN(running, c) ->
-      running = running | ONLY(c);
-      asking = (is_primary(c) && names[c] != 0 && HAS(start_asks_partner) -> asking | ONLY(c) : asking)
+      add(running, c);
+      naming = (is_primary(c) -> naming : naming | ONLY(c));
+      released = (HAS(start_voids_calls) -> released & ~ONLY(c) : released);
+      disk[c].waits = is_primary(c) && (disk[c].partner != 0 -> HAS(start_waits) || disk[c].waits : disk[c].waits && IN(naming, c))
     }
-  :: atomic { is_waiting(c) ->
-      if
-      :: responding = 0
-      :: responding = ONLY(a)
-      :: responding = ONLY(b)
-      :: responding = ONLY(a) | ONLY(b)
-      fi;
-      d_step {
-        ask_all(c, responding);
-        responding = 0
-      }
-    }
-  :: d_step { is_primary(c) && both_run(c, a) && IN(names[c], a) -> ask(c, a) }
-  :: d_step { is_primary(c) && both_run(c, b) && IN(names[c], b) -> ask(c, b) }
 
-  /* A standby calls its source: it is recorded there, and copies the history. */
-  :: d_step { disk[c].mode == Standby && both_run(c, disk[c].source) && may_follow(c, disk[c].source) ->
+  :: d_step { may_call(c) -> call(c, o) }
+  :: d_step { IN(released, c) && IN(running, c) ->
+      remove(released, c);
+      disk[c].waits = false
+    }
+
+  /* A third cluster of another name, which is never promoted, calls as a standby. */
+  :: d_step { IN(running, c) && is_primary(c) && disk[c].lineage != 0 && (disk[c].partner % THIRD == 0 || !HAS(other_name_is_refused)) ->
+      disk[c].true_partner = (disk[c].true_partner == 0 -> THIRD : disk[c].true_partner);
+      disk[c].partner = THIRD;
+      disk[c].waits = false
+    }
+
+  /* The owner switches over, fails over while the other site is silent or responds, forgets, and copies again. */
+  :: d_step { may_happen && is_switchable(c, o) && !outranks(c, o) ->
+      assign_history(disk[c], disk[o]);
+      disk[o].mode = Standby;
+      disk[o].source = disk[c].id;
+      promote(c);
+      chosen = c;
+      unseen = c;
+      replaced = 0
+    }
+  :: d_step { may_force(c) -> fail_over(c) }
+  :: d_step { may_force(c) && may_call(c) && BY(force_is_refused, !writes(o)) ->
+      check(no_force_beside_primary, !writes(o));
+      fail_over(c)
+    }
+  :: d_step { may_happen && IN(running, c) && is_primary(c) && disk[c].partner != 0 ->
+      events++;
       if
-      :: is_primary(disk[c].source) ->
-        has_called[disk[c].source] = has_called[disk[c].source] | ONLY(c);
-        disk[disk[c].source].had_standby = true;
-        disk[disk[c].source].standbys = disk[disk[c].source].standbys | (HAS(standby_is_recorded) -> ONLY(c) : 0)
+      :: HAS(forget_takes_term) -> take_term(c)
       :: else
       fi;
-      if
-      :: outranks(disk[c].source, c) -> assign_history(disk[c], disk[disk[c].source])
-      :: else
-      fi
+      disk[c].partner = 0;
+      disk[c].true_partner = 0;
+      disk[c].waits = false;
+      remove(released, c);
+      choose(c)
+    }
+  :: d_step { may_call(c) && !writes(c) && disk[c].mode != New && writes(o) ->
+      discard(c, New);
+      chosen = (chosen == o -> o : NOBODY);
+      remove(released, c);
+      replaced = 0
     }
 
-  /* The owner switches over, fails over, exercises, and copies again. */
-  :: d_step { may_happen && disk[c].mode == Standby && both_run(c, disk[c].source) && may_fence(c, disk[c].source) ->
-      assign_history(disk[c], disk[disk[c].source]);
-      disk[disk[c].source].mode = Standby;
-      disk[disk[c].source].source = c;
-      promote(c, true);
-      has_called[c] = ONLY(disk[c].source);
-      disk[c].had_standby = true;
-      disk[c].standbys = (HAS(switchover_records_standby) -> has_called[c] : 0)
-    }
-  :: d_step { may_happen && IN(running, c) && !writes(c) -> fail_over(c, disk[c].source, true) }
-  :: d_step { may_happen && IN(running, c) && !is_primary(c) -> fail_over(c, disk[c].source, false) }
-  :: d_step { may_happen && IN(running, c) && disk[c].mode == Standby ->
-      promote(c, true);
-      has_called[c] = 0;
-      begin_lineage(c, detachment_begins_lineage)
-    }
-  :: d_step { disk[c].mode == Superseded && both_run(c, disk[c].source) && writes(disk[c].source) ->
-      disk[c].mode = Standby;
-      disk[c].known = 0;
-      disk[c].known_term = 0;
-      forget_promotion(c);
-      assign_history(disk[c], disk[disk[c].source])
-    }
-
-  /* The cluster is restored from another one's backup, which may name a standby, into empty folders. */
+  /* The site gets empty folders, and is to copy the other one, or is restored. */
   :: d_step { may_happen && !IN(running, c) ->
-      assign_history(disk[c], disk[a]);
-      promote(c, true);
-      has_called[c] = 0;
-      begin_lineage(c, restore_begins_lineage)
+      change_disks(c);
+      ids++;
+      disk[c].id = ids;
+      discard(c, New)
+    }
+  :: d_step { may_happen && !IN(running, c) ->
+      change_disks(c);
+      ids++;
+      disk[c].id = ids;
+      discard(c, Primary);
+      disk[c].revision = clock(c)
     }
 
   /* All its disks are copied, and go back to that copy. */
-  :: d_step { may_happen && copied == CLUSTERS && is_primary(c) ->
+  :: d_step { may_happen && copied == NOBODY ->
       assign(copy, disk[c]);
       copied = c
     }
   :: d_step { may_happen && copied == c && !IN(running, c) ->
-      events++;
-      assign(disk[c], copy);
-      forget_promotion(c);
-      has_called[c] = has_called[c] & disk[c].standbys;
-      replaced_by[c] = replaced_by[c] & disk[c].standbys
+      change_disks(c);
+      assign(disk[c], copy)
     }
   od
 }
 
-/* The first cluster is the primary. The third follows it or the second. Each names its source, and the first any of the others. */
+/* The first site is a primary that has never had a standby. The second one's clock is right, far ahead or far behind. */
 init {
   atomic {
     disk[0].mode = Primary;
-    disk[1].mode = Standby;
-    disk[2].mode = Standby;
-    disk[1].lineage = (HAS(standby_copies_history) -> 0 : 1);
-    disk[2].lineage = (HAS(standby_copies_history) -> 0 : 2);
+    disk[0].id = 1;
+    disk[1].mode = New;
+    disk[1].id = 2;
+    naming = ONLY(1);
     if
-    :: disk[2].source = 0
-    :: disk[2].source = 1
+    :: skew[1] = 0
+    :: skew[1] = 18
+    :: skew[1] = -18
     fi;
-    if
-    :: names[0] = 0
-    :: names[0] = ONLY(1)
-    :: names[0] = ONLY(1) | ONLY(2)
-    fi;
-    names[1] = ONLY(0);
-    names[2] = ONLY(disk[2].source);
-    run Cluster(0, 1, 2);
-    run Cluster(1, 2, 0);
-    run Cluster(2, 0, 1)
+    run Site(0, 1);
+    run Site(1, 0)
   }
 }

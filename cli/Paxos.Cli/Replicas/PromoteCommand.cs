@@ -16,15 +16,11 @@ internal static class PromoteCommand
     {
         var force = new Option<bool>("--force")
         {
-            Description = "Promotes without a complete fence. Add --failover or --detach. The source's last writes may be lost.",
+            Description = "Promotes without a complete fence. It needs --failover. The source's last writes may be lost.",
         };
         var failover = new Option<bool>("--failover")
         {
             Description = "With --force, after a disaster: this cluster replaces the source, which then stops accepting writes.",
-        };
-        var detach = new Option<bool>("--detach")
-        {
-            Description = "With --force, for an exercise: the source stays the primary, and this cluster fails /readyz/writable.",
         };
         var revision = new Option<string?>("--source-revision")
         {
@@ -34,7 +30,7 @@ internal static class PromoteCommand
         var yes = ReplicaCommand.CreateYes();
         var command = new Command("promote", "Makes this cluster accept writes, after a fence.")
         {
-            force, failover, detach, revision, yes,
+            force, failover, revision, yes,
         };
         return binder.Bind(command, (parsed, context, cancellationToken) =>
         {
@@ -43,14 +39,13 @@ internal static class PromoteCommand
                 DryRun = !parsed.GetValue(yes),
                 Force = parsed.GetValue(force),
                 Failover = parsed.GetValue(failover),
-                Detach = parsed.GetValue(detach),
                 SourceRevision = parsed.GetValue(revision) is { } text ? ParseRevision(text) : 0,
             };
             return request switch
             {
-                { Failover: true, Detach: true } => throw CommandFailure.Usage("--failover and --detach exclude each other. Give one."),
                 { Failover: true, Force: false } => throw CommandFailure.Usage("--failover is a kind of forced promotion. Add --force."),
-                { Detach: true, Force: false } => throw CommandFailure.Usage("--detach is a kind of forced promotion. Add --force."),
+                { Failover: false, Force: true } => throw CommandFailure.Usage(
+                    "--force replaces a primary that is lost. Add --failover. For an exercise, run 'paxosctl replica switchover'."),
                 _ => RunAsync(context, request, cancellationToken),
             };
         });
@@ -64,8 +59,7 @@ internal static class PromoteCommand
     {
         var replica = new ReplicaConnection(context);
         var before = await replica.ReadAsync(cancellationToken);
-        var isDetached = before.State == nameof(ReplicaCondition.Detached) && !request.Failover;
-        if (before is { Stage: Stage.Primary, Healthy: true, Source.Length: > 0 } || isDetached)
+        if (before is { Source.Length: > 0, State: nameof(ReplicaCondition.Primary) or nameof(ReplicaCondition.PartnerAway) })
         {
             ReplicaOutput.PrintResult(context, before, [ReplicaText.PrimaryAlready]);
             return;
@@ -79,8 +73,7 @@ internal static class PromoteCommand
 
         // What a force overrides is read first, because the response to the promotion itself may be lost.
         var plan = request.Force || request.DryRun ? await replica.PromoteAsync(new(request) { DryRun = true }, cancellationToken) : null;
-        var isUnsaid = request is { Failover: false, Detach: false };
-        var losses = request.Force ? ReplicaText.Losses(plan!, isUnsaid) : [];
+        var losses = request.Force ? ReplicaText.Losses(plan!) : [];
         if (request.DryRun)
         {
             var steps = ReplicaText.PromotionPlan(plan!, isForced: losses.Length > 0);
@@ -90,19 +83,7 @@ internal static class PromoteCommand
 
         // No more is asked for than the plan needed, so that nothing is lost or superseded without a warning.
         request.Force = losses.Length > 0;
-        request.Detach = request.Force && !plan!.Supersedes;
-        if (request is { Force: true, Failover: false, Detach: false })
-        {
-            context.WriteWarning(ReplicaText.AwaitsSilence);
-        }
-
         var after = await replica.PromoteAsync(request, cancellationToken);
-        if (request.Force)
-        {
-            plan!.Supersedes = after.Supersedes;
-            losses = ReplicaText.Losses(plan, isUnsaid: false);
-        }
-
         ReplicaOutput.PrintResult(context, after, ReplicaText.Promoted(after), losses);
     }
 }

@@ -23,6 +23,7 @@ internal static class ReplicaCommand
             CompareCommand.Create(binder),
             CreateResync(binder),
             CreateReinit(binder),
+            CreateForget(binder),
         };
 
     public static Option<bool> CreateYes() => new("--yes") { Description = "Makes the change; without it only the plan is shown." };
@@ -104,6 +105,23 @@ internal static class ReplicaCommand
 
             info = await replica.WaitAsync(ReplicaGoal.Resync, info, parsed.GetValue(wait) ?? DefaultWait, cancellationToken);
             ReplicaOutput.PrintResult(context, info, [$"The replica follows its source, at revision {info.Revision}."]);
+        });
+    }
+
+    private static Command CreateForget(CommandBinder binder)
+    {
+        var yes = CreateYes();
+        var command = new Command("forget", "At a primary: forgets a partner that is gone for good, and ends a wait for it.") { yes };
+        return binder.Bind(command, async (parsed, context, cancellationToken) =>
+        {
+            var info = await new ReplicaConnection(context).ForgetAsync(new() { DryRun = !parsed.GetValue(yes) }, cancellationToken);
+            if (info.Partner.Length > 0 && !parsed.GetValue(yes))
+            {
+                ReplicaOutput.PrintPlan(context, info, ReplicaText.ForgetPlan(info));
+                return;
+            }
+
+            ReplicaOutput.PrintResult(context, info, info.Partner.Length > 0 ? ReplicaText.Forgotten(info) : [ReplicaText.Unpaired]);
         });
     }
 

@@ -50,6 +50,9 @@ internal sealed class ReplicaConnection(CommandContext context)
     public Task<ReplicaInfo> PromoteAsync(PromoteRequest request, CancellationToken cancellationToken) =>
         ChangeAsync((client, options) => client.PromoteAsync(request, options), request.DryRun, cancellationToken);
 
+    public Task<ReplicaInfo> ForgetAsync(ForgetRequest request, CancellationToken cancellationToken) =>
+        ChangeAsync((client, options) => client.ForgetAsync(request, options), request.DryRun, cancellationToken);
+
     public async Task<ReplicaInfo> ReinitializeAsync(ReinitializeRequest request, CancellationToken cancellationToken)
     {
         // This chooses the endpoint. A stopped replica that serves nobody would fail the usual health check.

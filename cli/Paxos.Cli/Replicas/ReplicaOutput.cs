@@ -54,6 +54,8 @@ internal static class ReplicaOutput
         ["source"] = info.Source,
         ["sourceClusterId"] = info.SourceClusterId == 0 ? null : $"{info.SourceClusterId:x16}",
         ["sourceIsEtcd"] = info.SourceIsEtcd,
+        ["partner"] = info.Partner.Length == 0 ? null : info.Partner,
+        ["partnerClusterId"] = info.PartnerClusterId == 0 ? null : $"{info.PartnerClusterId:x16}",
         ["revision"] = info.Revision,
         ["sourceRevision"] = info.SourceRevision,
         ["keys"] = info.Keys,
@@ -102,6 +104,11 @@ internal static class ReplicaOutput
         yield return ("STATE", info.State);
         yield return ("KEYS", $"{info.Keys}");
         yield return ("REVISION", $"{info.Revision}");
+        if (info is { Stage: Stage.Primary, Partner.Length: > 0 })
+        {
+            yield return ("PARTNER", info.Partner);
+        }
+
         if (info.Stage == Stage.Primary)
         {
             yield break;

@@ -11,8 +11,10 @@ internal static class ReplicaText
 {
     public const string PrimaryAlready = "This cluster accepts writes already. Nothing was changed.";
 
-    public const string AwaitsSilence =
-        "--force alone waits until the source has been silent for 15s, and detaches if it responds. Add --failover or --detach.";
+    public const string Unpaired = "This cluster has no partner. Nothing was changed.";
+
+    private const string AfterFailover = "After a stop of all its nodes, it waits for the other cluster. "
+        + "If that is gone for good, run 'paxosctl replica forget'.";
 
     /// <summary>A node's text, with a capital and a full stop.</summary>
     public static string Sentence(string text)
@@ -102,8 +104,7 @@ internal static class ReplicaText
 
     /// <summary>What a forced promotion risks; empty if no force is needed.</summary>
     /// <param name="plan">The response to its dry run.</param>
-    /// <param name="isUnsaid">Whether the source's silence decides between a failover and an exercise.</param>
-    public static string[] Losses(ReplicaInfo plan, bool isUnsaid) => plan.PromotionBlocker.Length == 0 ? [] :
+    public static string[] Losses(ReplicaInfo plan) => plan.PromotionBlocker.Length == 0 ? [] :
     [
         // The node's next step follows a colon, and no longer applies.
         Sentence(plan.PromotionBlocker.Split(": ")[0]),
@@ -114,25 +115,27 @@ internal static class ReplicaText
         "Recent changes of leases and users may be lost too, so a lock may get a second holder.",
         "The revision is bumped and the history is compacted, so watchers must list again.",
         "A lease whose time to live has not arrived yet gets 5 minutes.",
-        plan switch
-        {
-            _ when isUnsaid => "--force alone is a failover if the source is silent for 15s, and otherwise an exercise. "
-                + "Say which you mean: add --failover or --detach.",
-            { Supersedes: true, SourceIsEtcd: true } => "This is a failover, of which etcd is not told: keep it stopped.",
-            { Supersedes: true } => "This is a failover: the other cluster stops accepting writes once one of the two reaches the other. "
+        plan.SourceIsEtcd
+            ? "This is a failover, of which etcd is not told: keep it stopped."
+            : "This is a failover: the other cluster stops accepting writes once one of the two reaches the other. "
                 + "Keep applications away from it until then.",
-            _ => "This detaches the replica: the source stays the primary, and this cluster fails /readyz/writable while it has "
-                + "replica-of.",
-        },
     ];
 
     public static string[] Promoted(ReplicaInfo info) =>
     [
         $"Promoted: this cluster accepts writes, from revision {(info.PromotedRevision > 0 ? info.PromotedRevision : info.Revision)} on.",
-        info.State == nameof(ReplicaCondition.Detached)
-            ? "It is detached. After the exercise, 'paxosctl replica reinit --yes' makes it a standby again."
-            : "Point the applications at it.",
+        "Point the applications at it.",
+        .. info is { Supersedes: true, Partner.Length: > 0 } ? [AfterFailover] : Array.Empty<string>(),
     ];
+
+    public static string[] ForgetPlan(ReplicaInfo plan) =>
+    [
+        $"Forget {PrintableText.FromText(plan.Partner)}, and never wait for it. If it still runs as a standby, it is recorded again.",
+        "Begin a new term. If the partner was promoted, it is superseded when it returns, and its writes exist only there.",
+    ];
+
+    public static string[] Forgotten(ReplicaInfo info) =>
+        [$"This cluster has forgotten {PrintableText.FromText(info.Partner)}, and accepts writes."];
 
     public static string[] ResyncPlan(ReplicaInfo info) => info.Healthy ? ["Leave the replica as it is, because it follows its source."] :
     [

@@ -20,6 +20,12 @@ public sealed record ReplicaStatus
     /// <summary>The source's client URLs, separated by commas.</summary>
     public required string Source { get; init; }
 
+    /// <summary>The name of the other cluster of the pair; null if there is none.</summary>
+    public string? Partner { get; init; }
+
+    /// <summary>Its id, as 16 hexadecimal digits.</summary>
+    public string? PartnerClusterId { get; init; }
+
     public required long Revision { get; init; }
 
     /// <summary>The highest revision that was seen at the source.</summary>

@@ -43,6 +43,7 @@ internal static class HealthFields
         .Field(29, (long?)report.TrimCopies)
         .Field(30, report.DiskForecastBytes)
         .Field(31, report.AdmitsAnybody)
+        .Field(32, report.HearsPartner)
         .EndFields();
 
     public static HealthReport Health(this ref ByteReader reader)
@@ -76,6 +77,7 @@ internal static class HealthFields
             HasWrongClock = fields.Flag(18),
             IsLeaderSlow = fields.Flag(19),
             HasAskedPartner = fields.Flag(24),
+            HearsPartner = fields.Flag(32),
             HasRestoreSource = fields.Flag(25),
             IsLearnerBusy = fields.Flag(26),
             CostlyCaller = System.Text.Encoding.UTF8.GetString(fields.Bytes(27).Span),

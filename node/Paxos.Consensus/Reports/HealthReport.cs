@@ -66,10 +66,13 @@ public sealed record HealthReport
     public (ClusterMode Mode, ReplicaCondition Condition)? Replication { get; init; }
 
     /// <summary>
-    /// Since all nodes were last down, a client node has asked the partner, or had no need to. Every node passes this on, so that a rolling
-    /// restart does not wait for the partner.
+    /// Since all nodes were last down, a client node has begun the wait for the partner, or had no need to. Every node passes this on, so
+    /// that a rolling restart does not wait.
     /// </summary>
     public bool HasAskedPartner { get; init; }
+
+    /// <summary>Whether this client node of a primary has heard the partner in the last seconds. A standby calls only one node.</summary>
+    public bool HearsPartner { get; init; }
 
     /// <summary>Whether it is a learner with <c>restore-from</c>.</summary>
     public bool HasRestoreSource { get; init; }

@@ -10,8 +10,8 @@ public static class StartRule
     {
         { HasFormerLearner: true } => StartDecision.WaitForRescue,
         { Source: SourceFinding.Silent } => StartDecision.WaitForSource,
-        { Source: SourceFinding.StandbyWithoutPrimary } => StartDecision.WaitForPromotion,
-        { Source: SourceFinding.Current } => StartDecision.Copy,
+        { Source: SourceFinding.Standby } => StartDecision.WaitForPromotion,
+        { Source: SourceFinding.Primary } => StartDecision.Copy,
         { Restore: RestoreSetting.OrBlank, Archive: ArchiveFinding.Standby } => StartDecision.WaitAsFormerStandby,
         { Restores: true, Rival: RivalHistory.OfTarget } => StartDecision.WaitAtUsedTarget,
         { Rival: not RivalHistory.None } => StartDecision.WaitBesideBackups,
@@ -99,11 +99,11 @@ public enum SourceFinding
     /// <summary>It has not responded, or has refused.</summary>
     Silent,
 
-    /// <summary>It is a replica that does not reach its own source, or is detached from it. That may have been this cluster.</summary>
-    StandbyWithoutPrimary,
+    /// <summary>It is a replica. Its source may have been this cluster, before that lost its disks.</summary>
+    Standby,
 
-    /// <summary>It is a primary, or follows its own source.</summary>
-    Current,
+    /// <summary>It is a primary that takes this cluster as its standby.</summary>
+    Primary,
 }
 
 /// <summary>What the cluster in the restore source was at its last write.</summary>

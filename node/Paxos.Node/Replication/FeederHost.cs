@@ -26,7 +26,8 @@ internal sealed class FeederHost(
     NodeFailure failure,
     TimeProvider time) : BackgroundService
 {
-    private static readonly TimeSpan StartPollInterval = TimeSpan.FromMilliseconds(100);
+    // The first write waits until the feeder has read whether the cluster has a partner.
+    private static readonly TimeSpan StartPollInterval = TimeSpan.FromMilliseconds(10);
     private static readonly TimeSpan RefreshInterval = TimeSpan.FromSeconds(2);
 
     // Only one routine watches.

@@ -43,14 +43,11 @@ internal sealed class ReadBarrier(SharedFeeder feeder, SourceClient source, Etcd
         }
     }
 
-    // A source that replicates a third cluster must catch up too, which a range makes it do. One that replicates this cluster must not
-    // be asked to, or each would wait for the other.
-    private static async Task<long> ReadRevisionAsync(SourceConnection connection, SourceIdentity target)
-    {
-        var probe = await connection.IdentifyAsync(target);
-        var isCascade = probe.Replica.IsReplica && probe.Replica.SourceId != target.OwnId;
-        return isCascade ? (await connection.ReadHeaderAsync(target)).Revision : probe.Revision;
-    }
+    // A source that replicates a third cluster may lag behind that one.
+    private static async Task<long> ReadRevisionAsync(SourceConnection connection, SourceIdentity target) =>
+        await connection.IdentifyAsync(target) is var probe && probe.Replica.IsReplica && probe.Replica.SourceId != target.OwnId
+            ? throw new InvalidDataException("it is itself a replica")
+            : probe.Revision;
 
     private async Task<string?> WaitAsync(long revision, long wanted, CancellationToken cancellationToken)
     {

@@ -44,6 +44,8 @@ internal static class ReplicaInfos
             FenceMillisecondsLeft = feeder.FenceMillisecondsLeft,
             EtcdMembers = { state.HoldsFence ? EtcdMembers.Split(state.Report.Members) : [] },
             ClusterId = ownId,
+            Partner = state.Partner?.ToString() ?? "",
+            PartnerClusterId = state.Partner?.ClusterId ?? 0,
             Promotions = { state.History.Entries.Select(Describe) },
         };
     }

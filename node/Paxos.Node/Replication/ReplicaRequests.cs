@@ -24,16 +24,10 @@ internal static class ReplicaRequests
         return string.Join(',', given);
     }
 
-    public static PromotionRequest ToPromotion(PromoteRequest request) => new(request.Force, SourceRevision: request.SourceRevision)
-    {
-        Kind = (request.Failover, request.Detach) switch
-        {
-            (true, true) => throw new RpcException(new Status(StatusCode.InvalidArgument, "Set either failover or detach. Both are set.")),
-            (true, false) => PromotionKind.Failover,
-            (false, true) => PromotionKind.Detachment,
-            _ => null,
-        },
-    };
+    public static PromotionRequest ToPromotion(PromoteRequest request) => request is { Force: true, Failover: false }
+        ? throw new RpcException(new Status(
+            StatusCode.InvalidArgument, "A forced promotion replaces the primary: set failover too. For an exercise, switch over."))
+        : new(request.Force, request.SourceRevision);
 
     public static FenceOptions ToOptions(FenceRequest request, bool promotes) => new()
     {

@@ -21,8 +21,6 @@ namespace Paxos.Node.Replication;
 internal sealed class ReplicaService(
     SharedFeeder feeder, SourceClient source, EtcdStore store, MemberAttributes members, NodeOptions options) : Replica.ReplicaBase
 {
-    private static readonly TimeSpan SilencePollInterval = TimeSpan.FromMilliseconds(250);
-
     public override async Task<ReplicaInfo> GetStatus(GetReplicaStatusRequest request, ServerCallContext context)
     {
         var (known, access) = await ReadAsNodeAsync(context);
@@ -73,23 +71,23 @@ internal sealed class ReplicaService(
 
     public override async Task<ReplicaInfo> Promote(PromoteRequest request, ServerCallContext context)
     {
-        var (known, plan) = await PlanPromotionAsync(request, context);
-        while (plan.IsEarly && !request.DryRun)
-        {
-            await Task.Delay(SilencePollInterval, context.CancellationToken);
-            (known, plan) = await PlanPromotionAsync(request, context);
-        }
-
+        var wanted = ReplicaRequests.ToPromotion(request);
+        var known = await ReadAsync(context);
+        var plan = PromotionPlans.Promote(known, wanted, await Inquire(known).GatherEvidenceAsync(known.State));
         var info = await CarryOutAsync(plan, request.DryRun, context);
-        if (!request.DryRun && plan.Mark is { } mark)
-        {
-            // The caller may be gone, and the failover must not stay half done.
-            await store.RunAsync<ReplicaResult>(Credentials.Node, mark, RequestKind.Write, CancellationToken.None);
-        }
-
-        info.Supersedes = plan.IsFailover || (plan.Command is null && known.State.History.Last?.Kind == PromotionKind.Failover);
+        info.Supersedes = plan.Command is null ? known.State.History.Last?.Kind == PromotionKind.Failover : plan.Command is ForcePromotion;
         info.PromotionBlocker = plan.Blocker;
         info.PromotedRevision = (plan.Command as ForcePromotion)?.Revision ?? known.Revision;
+        return info;
+    }
+
+    public override async Task<ReplicaInfo> Forget(ForgetRequest request, ServerCallContext context)
+    {
+        var known = await ReadAsync(context);
+        var plan = PromotionPlans.Forget(known, request.PartnerClusterId, await Inquire(known).GatherEvidenceAsync(known.State));
+        var info = await CarryOutAsync(plan, request.DryRun, context);
+        info.Partner = plan.Command is null ? "" : known.State.Partner?.ToString() ?? "its standby";
+        info.PartnerClusterId = plan.Command is null ? 0 : known.State.Partner?.ClusterId ?? 0;
         return info;
     }
 
@@ -98,7 +96,7 @@ internal sealed class ReplicaService(
         var (known, caller) = await ReadForRepairAsync(context);
         using var anySource = new SourceClient(options.Replica);
         var probe = await new SourceInquiry(feeder, anySource, TargetOf(known) with { ClusterId = 0 }).ProbeAsync(Timeout.InfiniteTimeSpan);
-        var info = await CarryOutAsync(ReplicaPlans.Reinitialize(known, probe), request.DryRun, context, caller);
+        var info = await CarryOutAsync(feeder.Use(it => it.PlanNewCopy(known, probe)), request.DryRun, context, caller);
         info.Source = probe.Failure is null ? probe.Result.Urls : info.Source;
         if (probe.Failure is null && ReplicaPlans.CountOwnRevisions(known, probe.Result) is { } count)
         {
@@ -143,10 +141,10 @@ internal sealed class ReplicaService(
             return Encode(response);
         }
 
-        var shown = feeder.Use(it => it.Present(own, urls: ""));
+        var shown = feeder.Use(it => it.Present(own, urls: "", request.ClusterId));
         var message = Encode(own with { State = shown.Replica });
         message.Learners.AddRange(shown.Learners);
-        message.IsDetached = shown.IsDetached;
+        message.Name = shown.Name;
         return message;
 
         ReplicaMessage Encode(OperationResult result) =>
@@ -160,7 +158,7 @@ internal sealed class ReplicaService(
         {
             var operation = OperationCodec.Decode(payload.Memory);
             return operation is ReadReplicaState or ReadLeaseGrants or ExportAccessOperation or QuotasOperation
-                or DemoteSource or ResumeSource or RecordStandby
+                or DemoteSource or ResumeSource or RecordStandby or SetPartner or SetPartnerWait or RaiseRevision
                 ? operation
                 : throw new EncodingException($"It is a {operation.GetType().Name}.");
         }
@@ -168,14 +166,6 @@ internal sealed class ReplicaService(
         {
             throw new RpcException(new Status(StatusCode.InvalidArgument, $"The payload must be a replica's request. {failure.Message}"));
         }
-    }
-
-    private async Task<(ReplicaResult Known, ReplicaPlan Plan)> PlanPromotionAsync(PromoteRequest request, ServerCallContext context)
-    {
-        var wanted = ReplicaRequests.ToPromotion(request);
-        var known = await ReadAsync(context);
-        var evidence = await Inquire(known).GatherEvidenceAsync(known.State);
-        return (known, PromotionPlans.Promote(known, wanted, evidence));
     }
 
     private async Task<ReplicaInfo> FenceAsync(FenceRequest request, bool promotes, ServerCallContext context)

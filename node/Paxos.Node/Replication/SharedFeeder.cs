@@ -31,6 +31,7 @@ internal sealed partial class SharedFeeder : IStatusContributor
         startedAt = time.GetTimestamp();
         Options = new FeederOptions(options.Name, string.Join(',', options.Replica.Urls))
         {
+            ClusterName = $"{options.Tls.ClusterName}@{options.Acceptors.Select(it => it.Address).Min(StringComparer.Ordinal)}",
             EntryBytesMax = Math.Min(options.MaxRequestBytes, StoreLimits.EntryBytesMax),
             QuotaBytes = options.QuotaBytes,
             ComparisonDailyBytes = options.Replica.ComparisonDailyBytes,
@@ -83,16 +84,16 @@ internal sealed partial class SharedFeeder : IStatusContributor
     public NodeStatus AddTo(NodeStatus status)
     {
         var (known, health, mode, start) = Use(it => (it.Known, it.Health, it.Mode, it.Start));
-        status = status with { HasAskedPartner = !Use(it => it.IsAskingPartner) };
+        status = Use(it => status with { HasAskedPartner = it.HasAskedPartner, HearsPartner = it.HearsPartner });
         var isReadOnly = !ModeRules.Of(mode).AcceptsWrites;
         var state = known?.State ?? ReplicaState.Initial;
-        if ((health.Condition, start) != logged && known is not null)
+        if ((health.Condition, start) != logged && known is not null && !Use(it => it.IsAskingPartner))
         {
             logged = (health.Condition, start);
             LogCondition(health.IsHealthy ? LogLevel.Information : LogLevel.Warning, health.Condition, health.Sentence);
         }
 
-        if (!state.IsReplica && Options.Source.Length == 0)
+        if (state is { IsReplica: false, Partner: null } && Options.Source.Length == 0)
         {
             return status;
         }
@@ -108,6 +109,8 @@ internal sealed partial class SharedFeeder : IStatusContributor
                 Healthy = health.IsHealthy,
                 Sentence = health.Sentence,
                 Source = state.IsReplica ? state.Source : Options.Source,
+                Partner = state.Partner?.ToString(),
+                PartnerClusterId = state.Partner is { } partner ? $"{partner.ClusterId:x16}" : null,
                 Revision = known?.Revision ?? 0,
                 SourceRevision = state.IsReplica ? Math.Max(known!.Revision, state.Report.SourceRevision) : 0,
                 LagMilliseconds = health.LagMilliseconds,

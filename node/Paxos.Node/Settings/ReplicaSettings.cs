@@ -13,9 +13,8 @@ internal static class ReplicaSettings
         "URLs",
         null,
         new("http://host:port or https://host:port, such as https://etcd1:2379", IsUrl),
-        "The client URLs of an etcd or of a cluster of this store, which a new cluster replicates; ignored if the store has data of its "
-        + "own or was promoted. A learner with it ignores restore-from. Client nodes read it, and the settings from here to "
-        + "replica-wait")
+        "The client URLs of an etcd or of a cluster of this store, which a new cluster replicates. At a primary, those of its standby. "
+        + "A learner with it ignores restore-from. Client nodes read it, and the settings from here to replica-wait")
     {
         IsList = true,
         DefaultText = "none",
@@ -67,7 +66,7 @@ internal static class ReplicaSettings
         "duration",
         null,
         SettingRule.Duration("1s", "24h"),
-        "For how long a primary that was down waits for its silent standby. If that was promoted, both then accept writes")
+        "For how long a primary that was down waits for its silent partner. If that was promoted, both then accept writes")
     {
         DefaultText = "no limit",
     };

@@ -53,8 +53,11 @@ internal sealed record NodeStatus : NodeReport
     /// <summary>How far a restore has come; null unless one runs.</summary>
     public string? Progress { get; init; }
 
-    /// <summary>Whether this is a client node that has asked its cluster's partner, or need not.</summary>
+    /// <summary>Whether this is a client node that has begun the wait for its cluster's partner, or need not.</summary>
     public bool HasAskedPartner { get; init; }
+
+    /// <summary>Whether this is a client node of a primary that hears its partner.</summary>
+    public bool HearsPartner { get; init; }
 
     /// <summary>Whether this node is what etcd calls a learner: a member that votes only after its promotion.</summary>
     public bool AwaitsPromotion =>

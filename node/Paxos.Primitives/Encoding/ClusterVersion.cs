@@ -12,6 +12,9 @@ public readonly record struct ClusterVersion(byte Major, byte Minor) : IComparab
     /// <summary>The replica's state and operations have <see cref="Paxos.Primitives.Encoding.NumberedFields"/>.</summary>
     public static ClusterVersion NumberedFields { get; } = new(0, 8);
 
+    /// <summary>A cluster records its one partner by name.</summary>
+    public static ClusterVersion NamedPartner { get; } = new(0, 9);
+
     /// <summary>The oldest program that works beside this one. Its formats are written whatever the cluster version is.</summary>
     public static ClusterVersion Previous { get; } = new(0, 8);
 

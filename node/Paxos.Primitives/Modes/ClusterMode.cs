@@ -1,6 +1,6 @@
 namespace Paxos.Primitives.Modes;
 
-/// <summary>What a cluster is at present. <c>ModeRules</c> says what each mode allows. The numbers are sent.</summary>
+/// <summary>What a cluster is at present. <c>ModeRules</c> says what each mode allows. The numbers are sent; 7 is not free.</summary>
 public enum ClusterMode
 {
     /// <summary>The store is blank, and <c>StartRule</c> has not let it start.</summary>
@@ -24,10 +24,7 @@ public enum ClusterMode
     /// <summary>A former primary that has seen its standby promoted in its absence. It keeps its data for salvage.</summary>
     Superseded = 6,
 
-    /// <summary>A former standby that was promoted for an exercise.</summary>
-    Detached = 7,
-
-    /// <summary>A primary that was down, and whose standby may have been promoted meanwhile.</summary>
+    /// <summary>A primary that takes no writes, because another cluster may be the primary.</summary>
     AwaitingPartner = 8,
 }
 

@@ -1,6 +1,6 @@
 namespace Paxos.Primitives.Modes;
 
-/// <summary>The state of a replica cluster in one word. The names are public, and the numeric values are serialized.</summary>
+/// <summary>The state of a replica cluster in one word. The names are public. The numbers are serialized; 21 is not free.</summary>
 public enum ReplicaCondition
 {
     /// <summary>The cluster accepts writes: it was promoted, or the cluster that it names as its source is its own replica.</summary>
@@ -66,9 +66,12 @@ public enum ReplicaCondition
     /// <summary>This cluster's standby was promoted in its absence, so it has stopped accepting writes.</summary>
     Superseded = 20,
 
-    /// <summary>This cluster was promoted for an exercise. It accepts writes, but is not its applications' primary.</summary>
-    Detached = 21,
-
-    /// <summary>This primary was down, and accepts no writes until it knows that its standby was not promoted meanwhile.</summary>
+    /// <summary>This primary accepts no writes, because another cluster may be the primary.</summary>
     AwaitingPartner = 22,
+
+    /// <summary>This primary accepts writes, but does not hear its partner, and would wait for it after a stop of all nodes.</summary>
+    PartnerAway = 23,
+
+    /// <summary>The source has another standby, or is no primary.</summary>
+    SourceRefuses = 24,
 }

@@ -123,7 +123,7 @@ public sealed record Assessment(NodeCondition Condition, string Reason, ClusterH
     /// <param name="allowsFull">Whether a store that is out of space passes.</param>
     public string? FindWriteObstacle(bool allowsFull) => this switch
     {
-        { Rules.AcceptsWrites: false } or { Mode: ClusterMode.Detached } => $"the cluster's mode is {Mode}",
+        { Rules.AcceptsWrites: false } => $"the cluster's mode is {Mode}",
         { Limit: LimitKind.AcceptorDisk or LimitKind.LearnerDisk } => allowsFull ? null : "the cluster's disks are full",
         { CommitsFail: true } => "nothing is committed",
         _ => null,

@@ -137,9 +137,9 @@ public static class HealthEvaluator
 
         return facts.Replication switch
         {
+            { Condition: ReplicaCondition.PartnerAway } => warnings.Append("its partner is away; see paxosctl replica status"),
             null or { Mode: ClusterMode.Primary } => warnings,
-            { Mode: ClusterMode.Detached } => warnings.Append("it is detached for an exercise"),
-            { Mode: ClusterMode.AwaitingPartner } => warnings.Append("it accepts no writes until its standby responds"),
+            { Mode: ClusterMode.AwaitingPartner } => warnings.Append("it accepts no writes, because another cluster may be the primary"),
             { Condition: var condition } => warnings.Append($"it is a read-only replica ({condition})"),
         };
     }

@@ -101,6 +101,8 @@ internal enum ReplicaOperationKind : byte
     RequestResync = 17,
     RecordStandby = 18,
     SetPartnerWait = 19,
+    SetPartner = 20,
+    RaiseRevision = 21,
 }
 
 /// <summary>The byte after <see cref="ReplicaOperationKind.FeederCommand"/>.</summary>

@@ -25,6 +25,8 @@ internal static class ReplicaFacts
     private const ulong Supersession = 14;
     private const ulong Promotion = 15;
     private const ulong Rewinds = 16;
+    private const ulong Partner = 17;
+    private const ulong SharedRevision = 18;
 
     public static ByteWriter Facts(this ByteWriter writer, ReplicaState state) => writer
         .Facts(state.FenceOptions)
@@ -39,6 +41,8 @@ internal static class ReplicaFacts
         .Field(AwaitsPartner, state.AwaitsPartner)
         .Facts(state.Supersession)
         .Field(Rewinds, state.Rewinds > 0 ? state.Rewinds : null)
+        .Facts(state.Partner)
+        .Field(SharedRevision, state.SharedRevision)
         .EndFields();
 
     public static ReplicaState With(this ReplicaState state, NumberedFields fields) => state with
@@ -54,6 +58,8 @@ internal static class ReplicaFacts
         AwaitsPartner = fields.Flag(AwaitsPartner),
         Supersession = ReadSupersession(fields),
         Rewinds = fields.Number(Rewinds) ?? 0,
+        Partner = ReadPartner(fields),
+        SharedRevision = fields.Number(SharedRevision),
     };
 
     public static ByteWriter Facts(this ByteWriter writer, ReplicaOperation operation) => (operation switch
@@ -62,7 +68,8 @@ internal static class ReplicaFacts
         ReportProgress it => writer.Facts(it.Report).Field(Witness, (long?)it.Report.Witness),
         ChangeStage it => writer.Facts(it.Report).Field(Witness, (long?)it.Report.Witness),
         CopyUsers it => writer.Field(Locked, it.Locks),
-        DemoteSource it => writer.Field(Failover, it.IsFailover).Facts(it.Supersession),
+        DemoteSource it => writer.Field(Failover, it.IsFailover).Facts(it.Supersession).Field(SharedRevision, it.SharedRevision),
+        SetPartner it => writer.Facts(it.Term).Facts(it.Partner),
         ReinitializeReplica it => writer.Field(Rewinds, it.Rewinds),
         PromoteReplica it => writer.Facts(it.Promotion),
         ForcePromotion it => writer.Facts(it.Promotion),
@@ -75,12 +82,24 @@ internal static class ReplicaFacts
         ReportProgress it => it with { Report = it.Report.With(fields) },
         ChangeStage it => it with { Report = it.Report.With(fields) },
         CopyUsers it => it with { Locks = fields.Flag(Locked) },
-        DemoteSource it => it with { IsFailover = fields.Flag(Failover), Supersession = ReadSupersession(fields) },
+        DemoteSource it => it with
+        {
+            IsFailover = fields.Flag(Failover),
+            Supersession = ReadSupersession(fields),
+            SharedRevision = fields.Number(SharedRevision),
+        },
+        SetPartner it => it with { Term = ReadPromotion(fields), Partner = ReadPartner(fields) },
         ReinitializeReplica it => it with { Rewinds = fields.Flag(Rewinds) },
         PromoteReplica it => it with { Promotion = ReadPromotion(fields) },
         ForcePromotion it => it with { Promotion = ReadPromotion(fields) },
         _ => operation,
     };
+
+    private static ByteWriter Facts(this ByteWriter writer, Partner? it) =>
+        it is null ? writer : writer.Field(Partner, new ByteWriter().Text(it.Name).Fixed64(it.ClusterId).Finish());
+
+    private static Partner? ReadPartner(NumberedFields fields) =>
+        fields.Record(Partner, static (ref reader) => new Partner(reader.Text(), reader.Fixed64()));
 
     private static ByteWriter Facts(this ByteWriter writer, Supersession? it) =>
         it is null ? writer : writer.Field(Supersession, new ByteWriter().Supersession(it).Finish());

@@ -100,6 +100,9 @@ public static class ReplicaFields
         RequestResync it => writer.Kind(ReplicaOperationKind.RequestResync).SignedVarint(it.Revision).SignedVarint(it.SourceRevision),
         RecordStandby it => writer.Kind(ReplicaOperationKind.RecordStandby).Promotion(it.Term).Standby(it.Standby),
         SetPartnerWait it => writer.Kind(ReplicaOperationKind.SetPartnerWait).SignedVarint(it.Sequence).Boolean(it.Waits),
+        SetPartner it => writer.Kind(ReplicaOperationKind.SetPartner).SignedVarint(it.Sequence),
+        RaiseRevision it =>
+            writer.Kind(ReplicaOperationKind.RaiseRevision).SignedVarint(it.Sequence).SignedVarint(it.Revision).SignedVarint(it.Date),
         FeederCommand it => writer.Kind(ReplicaOperationKind.FeederCommand).FeederCommand(it).SignedVarint(it.Epoch),
         _ => throw new UnreachableException($"Unknown operation type: {operation.GetType().Name}."),
     };
@@ -124,8 +127,10 @@ public static class ReplicaFields
         ReplicaOperationKind.RequestResync => new RequestResync(reader.SignedVarint(), reader.SignedVarint()),
         ReplicaOperationKind.RecordStandby => new RecordStandby(reader.Promotion(), reader.Standby()),
         ReplicaOperationKind.SetPartnerWait => new SetPartnerWait(reader.SignedVarint(), reader.Boolean()),
+        ReplicaOperationKind.SetPartner => new SetPartner(reader.SignedVarint(), Partner: null),
+        ReplicaOperationKind.RaiseRevision => new RaiseRevision(reader.SignedVarint(), reader.SignedVarint(), reader.SignedVarint()),
         ReplicaOperationKind.FeederCommand => reader.FeederCommand() with { Epoch = reader.SignedVarint() },
-        var kind => throw new UnsupportedFormatException($"The kind of a replica's operation must be 1 to 19. It is {kind:D}."),
+        var kind => throw new UnsupportedFormatException($"The kind of a replica's operation must be 1 to 21. It is {kind:D}."),
     };
 
     private static ByteWriter FixedFields(this ByteWriter writer, ReplicaState state)

@@ -32,6 +32,8 @@ internal sealed class ReplicaEditor
     /// <summary>While a copy or a resynchronization replaces keys: the store's size before, which it goes on reporting.</summary>
     public (long Bytes, long IndexBytes)? SizeBefore { get; private set; }
 
+    private bool NamesPartner => store.Version >= ClusterVersion.NamedPartner;
+
     /// <param name="untilRevision">For a restore: later revisions are left out.</param>
     public async Resumable<OperationResult> Run(ReplicaOperation operation, bool hasAlarm, long untilRevision)
     {
@@ -88,8 +90,12 @@ internal sealed class ReplicaEditor
         RecordStandby it when !store.IsBlank && (State.History.Last ?? it.Term) == it.Term => Record(it),
         SetPartnerWait { Waits: true } it when it.Sequence == State.Sequence && !store.IsBlank => State with { AwaitsPartner = true },
         SetPartnerWait it when it.Sequence == State.Sequence && State.AwaitsPartner => await EndPartnerWait(),
-        ForcePromotion { Promotion: not null } it when State.Mode != ClusterMode.Primary && it.Revision > store.Revision => await Force(it),
-        ReinitializeReplica it when it.Term == State.Term && State.Mode == ClusterMode.Detached => await Reinitialize(it),
+        SetPartner it when it.Sequence == State.Sequence && NamesPartner => await Pair(it),
+        RaiseRevision it when it.Sequence == State.Sequence && NamesPartner && it.Revision > store.Revision => Raise(it),
+        ForcePromotion { Promotion: not null } it when (State.AwaitsPartner || State.IsDetached) && it.Revision > store.Revision =>
+            await Force(it),
+        ReinitializeReplica it when it.Term == State.Term && (State.AwaitsPartner ? NamesPartner : State.IsDetached) =>
+            await Reinitialize(it),
         _ => null,
     };
 
@@ -99,6 +105,7 @@ internal sealed class ReplicaEditor
         ClaimFeeder it when it.Epoch == State.Epoch => Claim(it.Name),
         RequestFence it when State is { Stage: ReplicaStage.Streaming, Fault: null } =>
             State with { Stage = ReplicaStage.Checking, OwnUrls = it.OwnUrls, FenceOptions = it.Options, FenceFailure = "" },
+        SetPartner it when it.Partner?.ClusterId == State.SourceId && NamesPartner => State with { Partner = it.Partner },
         RequestResync it => resync.Request(it),
         RequestUnfence => AbandonFence(State, "it was undone"),
         ReinitializeReplica it when it.Term == State.Term && !State.HoldsFence => await Reinitialize(it),
@@ -139,6 +146,7 @@ internal sealed class ReplicaEditor
         IsDemotedByFailover = State.IsDemotedByFailover,
         Epoch = State.Epoch + 1,
         History = State.History,
+        Partner = State.Partner,
         Standbys = State.Standbys,
         Supersession = State.Supersession,
         Rewinds = State.Rewinds,
@@ -157,6 +165,7 @@ internal sealed class ReplicaEditor
         DemotedTerm = demotion.Term,
         IsDemotedByFailover = demotion.IsFailover,
         Supersession = demotion.Supersession ?? State.Supersession,
+        SharedRevision = NamesPartner ? demotion.SharedRevision : null,
         Report = new() { Kind = SourceKind.Paxos, AwaitsPromotion = true },
     };
 
@@ -168,6 +177,7 @@ internal sealed class ReplicaEditor
             DemotedTerm = 0,
             IsDemotedByFailover = false,
             History = default,
+            Partner = null,
             Standbys = default,
         };
         if (!command.Rewinds)
@@ -198,6 +208,28 @@ internal sealed class ReplicaEditor
         };
     }
 
+    private async Resumable<ReplicaState> Pair(SetPartner command)
+    {
+        var next = command.Partner is null && State.AwaitsPartner ? await EndPartnerWait() : State;
+        var history = command.Term is { } term ? State.History.With(Begin(term, store.Revision)) : State.History;
+        return next with { Partner = command.Partner, Standbys = default, History = history };
+    }
+
+    // The entry repeats the term, because only the owner chooses the primary.
+    private ReplicaState? Raise(RaiseRevision command)
+    {
+        if (State.History.Last is not { } last)
+        {
+            return null;
+        }
+
+        var entry = Begin(last with { Kind = PromotionKind.Failover, Date = command.Date }, command.Revision);
+        keys.Advance(command.Revision);
+        return State with { History = State.History.With(entry) };
+    }
+
+    private Promotion Begin(Promotion term, long revision) => term with { PreviousRevision = store.Revision, FirstRevision = revision + 1 };
+
     // Nobody could renew a lease meanwhile.
     private async Resumable<ReplicaState> EndPartnerWait()
     {
@@ -222,12 +254,13 @@ internal sealed class ReplicaEditor
             return next;
         }
 
-        var entry = request with { PreviousRevision = store.Revision, FirstRevision = revision + 1 };
+        var followsOurs = State is { IsReplica: true, Report.Kind: SourceKind.Paxos };
         var swapsRoles = request.Kind == PromotionKind.Switchover && State.Report.Kind == SourceKind.Paxos;
         return next with
         {
-            History = State.History.Promote(entry, State.Supersession?.KnownTerm ?? 0, State.SourceId),
-            Standbys = swapsRoles ? new([new KnownStandby(Url: "", State.SourceId)]) : default,
+            History = State.History.Promote(Begin(request, revision), State.Supersession?.KnownTerm ?? 0, State.SourceId),
+            Partner = State.Partner ?? (followsOurs && NamesPartner ? new(Name: "", State.SourceId) : null),
+            Standbys = swapsRoles && !NamesPartner ? new([new KnownStandby(Url: "", State.SourceId)]) : default,
             IsDemotedByFailover = false,
         };
     }

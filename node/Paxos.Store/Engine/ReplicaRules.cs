@@ -21,6 +21,10 @@ public static class ReplicaRules
         "this cluster was down, and serves only serializable reads until it knows that its standby was not promoted: "
         + "see 'paxosctl replica status'");
 
+    private static readonly FailedResult Yielding = new(
+        StoreError.ReplicaUnavailable,
+        "this cluster serves only serializable reads, because its replica-of names another primary: see 'paxosctl replica status'");
+
     private static readonly ReplicaState Awaiting = new() { AwaitsPartner = true };
 
     private static readonly FailedResult NotCaughtUp = new(StoreError.NeedsSourceRevision, "this replica may be behind its source");
@@ -36,7 +40,7 @@ public static class ReplicaRules
 
         if (state.AwaitsPartner)
         {
-            return Unconfirmed;
+            return DescribeWait(state);
         }
 
         if (state.Fault is not null || state.Mode == ClusterMode.Superseded)
@@ -63,7 +67,7 @@ public static class ReplicaRules
 
         var source = state is { Source: "", Supersession: not null } ? $"cluster {state.SourceId:x16}" : state.Source;
         return state.AwaitsPartner
-            ? Unconfirmed
+            ? DescribeWait(state)
             : new(StoreError.ReadOnlyReplica, $"this cluster is a read-only replica of {source}: write there, or promote it");
     }
 
@@ -87,10 +91,15 @@ public static class ReplicaRules
         ? change is { Key.Length: > 0 and <= StoreLimits.EntryBytesMax, Value.IsEmpty: true, CreateRevision: 0, Lease: 0 }
         : BackupLoader.IsWellFormed(change);
 
+    // No cluster without a history has waited at the cluster version 0.8.
+    private static FailedResult DescribeWait(ReplicaState state) => state.History.Last is null ? Yielding : Unconfirmed;
+
     private static bool ReadsKeys(Operation read) => read is RangeOperation or TransactionOperation or BoundedReadOperation;
 
     private static bool IsWellFormed(ReplicaOperation operation) => operation switch
     {
+        SetPartner it => it.Partner is null or { Name.Length: <= Partner.NameLengthMax, ClusterId: not 0 },
+        RaiseRevision it => it is { Revision: <= StoreLimits.RevisionMax, Date: >= 0 and <= StoreLimits.RevisionMax },
         RecordStandby it => it.Standby.Url.Length <= UrlsLengthMax,
         ReadKeyDigest it => it.KeysMax > 0,
         ReadKeySummaries it => it.KeysMax > 0,

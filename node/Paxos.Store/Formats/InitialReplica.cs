@@ -25,7 +25,7 @@ internal static class InitialReplica
             CopyRestarts = state.CopyRestarts == ResynchronizedMark ? 0 : state.CopyRestarts,
             IsLocked = state.Users == LockedMark,
             Users = state.Users == LockedMark ? default : state.Users,
-            IsDemotedByFailover = FailoverMark.IsMark(state.DemotedTerm),
+            IsDemotedByFailover = IsOfFailover(state.DemotedTerm),
             OwnUrls = urls,
             FenceOptions = options,
             Report = Unpack(state.Report),
@@ -40,12 +40,15 @@ internal static class InitialReplica
         ChangeStage it => it with { Report = Unpack(it.Report) },
         CopyUsers { IsLast: true } it when (it.AfterRole, it.AfterUser, it.Copied) == (BehindAllNames, BehindAllNames, LockedMark) =>
             it with { AfterRole = "", AfterUser = "", Copied = default, Locks = true },
-        DemoteSource it => it with { IsFailover = FailoverMark.IsMark(it.Term) },
+        DemoteSource it => it with { IsFailover = IsOfFailover(it.Term) },
 
         // That version has none of these. Learners of 0.8 answer them as they do any operation that is outside its limits.
-        RecordStandby or SetPartnerWait or CopyHistory => new ResumeSource(SuccessorId: 0, Term: 0),
+        RecordStandby or SetPartnerWait or CopyHistory or SetPartner or RaiseRevision => new ResumeSource(SuccessorId: 0, Term: 0),
         _ => operation,
     };
+
+    // The low bits of a term count fences, and a failover has left them empty.
+    private static bool IsOfFailover(long term) => term > 0 && term % (1 << 20) == 0;
 
     private static FeederReport Unpack(FeederReport report)
     {

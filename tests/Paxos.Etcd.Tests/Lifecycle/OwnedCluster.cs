@@ -98,6 +98,7 @@ internal sealed class OwnedCluster(Terminal terminal, Bucket bucket) : IAsyncDis
             Replication = Enum.Parse<ReplicaCondition>($"{replica["state"]}"),
             IsWritable = mode == ClusterMode.Primary,
             HasHistory = replica["promotions"]!.AsArray().Count > 0,
+            PartnerId = replica["partnerClusterId"] is { } partner ? Convert.ToUInt64($"{partner}", 16) : 0,
             SourceId = $"{replica["stage"]}" != "Primary" ? ParseId(replica["sourceClusterId"]) : 0,
             Lag = TimeSpan.FromMilliseconds((long)replica["lagMilliseconds"]!),
             IsArchiveHealthy = (bool?)archive?["healthy"] == true,

@@ -125,9 +125,8 @@ internal sealed class ProcessDeployment : IDeployment, IAsyncDisposable
         OwnerCommand.Fence => ChangeReplica(site, $"fence --wait 1ms{FindWayBack(site)}"),
         OwnerCommand.UndoFence => ChangeReplica(site, "fence --undo --wait 1ms"),
         OwnerCommand.Promote => ChangeReplica(site, "promote"),
-        OwnerCommand.Force => ChangeReplica(site, "promote --force"),
         OwnerCommand.FailOver => ChangeReplica(site, "promote --force --failover"),
-        OwnerCommand.Detach => ChangeReplica(site, "promote --force --detach"),
+        OwnerCommand.Forget => ChangeReplica(site, "forget"),
         OwnerCommand.Reinitialize => ChangeReplica(site, "reinit --wait 1ms"),
         _ => throw new UnreachableException($"No command line for {command}."),
     };

@@ -164,7 +164,7 @@ public sealed class EtcdSourceTests
         await using var replica = new PaxosSite();
         await etcd.StartAsync();
         await replica.ReplicateAsync(etcd);
-        await replica.RunAsync("replica fence", "replica promote --force");
+        await replica.RunAsync("replica fence", "replica promote --force --failover");
         await etcd.RunAsync("put after plans");
         await replica.AssertRefusesAsync("replica promote --yes", "fence");
 

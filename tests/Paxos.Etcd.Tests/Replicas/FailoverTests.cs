@@ -1,5 +1,3 @@
-using Paxos.Etcd.Tests.Commands;
-
 namespace Paxos.Etcd.Tests.Replicas;
 
 /// <summary>Who is the primary after <c>promote --force</c>, with real nodes.</summary>
@@ -7,55 +5,130 @@ public sealed class FailoverTests
 {
     private const string FailOver = "replica promote --force --failover --yes";
 
-    [Fact]
-    public async Task An_abandoned_failover_does_not_stop_the_primary_later()
+    [Theory]
+    [InlineData(FailOver)]
+    [InlineData("replica forget --yes")]
+    public async Task An_abandoned_failover_loses_although_it_boots_first(string abandon)
     {
         await using PaxosSite east = new(), west = new();
         await StartPairAsync(east, west);
         await east.KillAsync();
         await west.RunAsync(FailOver, "put colour unused");
+        var unused = await west.RevisionAsync();
         await west.KillAsync();
 
-        east.SetSource(west);
         await east.StartAsync();
-        await east.UntilStateAsync("AwaitingPartner");
-        await east.AssertRefusesAsync("put colour red --timeout 1s", "was down");
+        await east.AssertRefusesAsync("put colour red", "was down");
         await WritableTests.AssertFailsAsync(east, "AwaitingPartner");
         Assert.Equal("green", await east.GetAsync("colour --consistency s"));
-        await east.RunAsync(FailOver, "put colour red");
+        await east.RunAsync(abandon, "put colour red");
+        await east.KillAsync();
         await west.StartAsync();
+        await west.AssertRefusesAsync("put colour early", "was down");
+        east.SetSource(west);
+        await east.StartAsync();
 
-        await west.AssertRefusesAsync("put colour late", "replica");
-        Assert.Matches("last 1 revisions exist only here", await west.RunAsync("replica reinit"));
+        Assert.Matches("with 1 that exist only here", $"{(await west.UntilStateAsync("Superseded"))["sentence"]}");
+        await east.UntilSucceedsAsync("put colour blue");
+        await Wait.UntilAsync("the winner's revision is above both", async () => await east.RevisionAsync() > unused + 1);
         await west.RunAsync("replica reinit --yes");
+        await west.AssertEqualsAsync(east);
+    }
+
+    // The standby cannot call between the primary's first write and its end.
+    [Fact]
+    public async Task A_primary_that_was_blank_when_its_standby_came_waits_after_a_failover()
+    {
+        await using PaxosSite east = new(), west = new();
+        await east.StartAsync();
+        await west.ReplicateAsync(east);
+        await west.KillAsync();
+        await east.RunAsync("put first write");
+        await east.KillAsync();
+        await west.StartAsync();
+        await west.RunAsync(FailOver, "put colour red");
+        await west.KillAsync();
+
+        await east.StartAsync();
+
+        await east.AssertRefusesAsync("put colour stale", "was down");
+        await east.AssertRefusesAsync("get first", "was down");
+    }
+
+    [Fact]
+    public async Task A_new_pair_has_a_primary_also_with_users_and_an_emptied_standby()
+    {
+        await using PaxosSite east = new(), west = new();
+        await east.StartAsync();
+        west.SetSourceLogin("root", "top");
+        await west.ReplicateAsync(east);
+        east.SetSource(west);
+        east.SetSourceLogin("root", "top");
+        await east.RestartAsync();
+        await east.EnableUsersAsync();
+
+        await Task.WhenAll(east.KillAsync(), west.KillAsync());
+        Directory.Delete(west.Cluster.Nodes[0].DataFolder, recursive: true);
+        await east.StartAsync();
+        await west.ReplicateAsync(east);
+
+        await east.RunAsync("put colour green");
         await west.AssertEqualsAsync(east);
     }
 
     [Fact]
-    public async Task An_exercise_ends_as_a_standby_of_a_source_that_has_not_changed()
+    public async Task A_second_standby_a_chain_and_force_beside_the_primary_are_refused()
+    {
+        await using PaxosSite east = new(), west = new(), north = new();
+        await StartPairAsync(east, west);
+        await west.AssertRefusesAsync(FailOver, "is a primary, and responds.*replica switchover");
+
+        north.SetSource(west);
+        await north.StartAsync();
+        await north.UntilRefusesAsync("replica status --wait 20s", "is itself a replica");
+        north.SetSource(east);
+        await north.RestartAsync();
+        await north.UntilRefusesAsync("replica status --wait 20s", "can have only one");
+
+        await west.KillAsync();
+        await east.RunAsync("replica forget --yes");
+        await north.UntilStateAsync("Streaming");
+        await west.StartAsync();
+        await west.UntilStateAsync("SourceRefuses");
+        Assert.Equal("green", await west.GetAsync("colour --consistency s"));
+    }
+
+    [Fact]
+    public async Task A_restored_primary_takes_no_writes_beside_its_successor_and_becomes_the_standby()
     {
         await using PaxosSite east = new(), west = new();
         await StartPairAsync(east, west);
+        await east.RunAsync($"snapshot save {east.Folder}/saved.db");
+        await east.KillAsync();
+        await west.RunAsync(FailOver, "put colour red");
+        Directory.Delete(east.Cluster.Nodes[0].DataFolder, recursive: true);
+        east.Variables["PAXOS_RESTORE_FROM"] = $"{east.Folder}/saved.db";
+        await east.StartAsync();
+        Assert.Matches("two primaries", $"{(await west.UntilStateAsync("Ignored"))["sentence"]}");
 
-        await west.RunAsync("replica promote --force --detach --yes", "put colour exercise");
-        await WritableTests.AssertFailsAsync(west, "Detached");
-        await using var watch = new RunningCommand(west.Urls, $"watch colour --rev {await west.RevisionAsync()}");
-        Assert.Equal("PUT colour exercise", await watch.Output.ReadAsync(3));
-        await west.RunAsync("replica reinit --yes");
+        east.SetSource(west);
+        await east.RestartAsync();
 
-        await west.AssertEqualsAsync(east);
-        await using var later = new RunningCommand(west.Urls, $"watch colour --rev {await west.RevisionAsync() + 1}");
-        await east.RunAsync("put colour red");
-        Assert.Equal("PUT colour red", await later.Output.ReadAsync(3));
+        await east.UntilStateAsync("AwaitingPartner");
+        await WritableTests.AssertFailsAsync(east, "AwaitingPartner");
+        await west.RunAsync("put colour blue");
+        await east.RunAsync("replica reinit --yes");
+        await east.AssertEqualsAsync(west);
     }
 
     [LongFact]
-    public async Task Only_a_stop_of_all_nodes_makes_a_primary_wait_and_the_settings_end_that()
+    public async Task Only_a_stop_of_all_nodes_makes_a_primary_wait_and_it_warns_of_that()
     {
         await using PaxosSite east = new(nodes: 3), west = new();
         await StartPairAsync(east, west);
         await west.KillAsync();
-        east.SetSource(west);
+        Assert.Matches("replica forget", $"{(await east.UntilStateAsync("PartnerAway"))["sentence"]}");
+        Assert.Matches("its partner is away", (await east.TryAsync("status")).Output);
 
         foreach (var node in east.Cluster.Nodes)
         {
@@ -75,30 +148,13 @@ public sealed class FailoverTests
         east.Variables.Remove("PAXOS_REPLICA_WAIT");
         await east.RestartAsync();
         await east.UntilStateAsync("AwaitingPartner");
-        east.Variables.Remove("PAXOS_REPLICA_OF");
+        await east.RunAsync("replica forget --yes");
         await east.RestartAsync();
-        await east.UntilSucceedsAsync("put colour alone");
+        await east.RunAsync("put colour alone");
     }
 
     [LongFact]
-    public async Task Force_alone_detaches_beside_a_source_and_fails_over_after_its_silence()
-    {
-        await using PaxosSite east = new(), west = new();
-        await StartPairAsync(east, west);
-
-        await west.RunAsync("replica promote --force --yes");
-        await west.UntilStateAsync("Detached");
-        await west.RunAsync("replica reinit --yes");
-        await east.KillAsync();
-        Assert.Matches("This is a failover", await west.RunAsync("replica promote --force --yes"));
-
-        // It has no replica-of, so it must be told.
-        await east.StartAsync();
-        await east.UntilStateAsync("Superseded");
-    }
-
-    [LongFact]
-    public async Task HAProxy_follows_a_disaster_and_a_failback_and_ignores_an_exercise()
+    public async Task HAProxy_follows_a_disaster_a_failback_and_an_abandoned_failover()
     {
         await using PaxosSite east = new(nodes: 3, hasTls: true), west = new(nodes: 3, hasTls: true);
         west.ShareCertificatesOf(east);
@@ -110,7 +166,6 @@ public sealed class FailoverTests
         await using var balancer = new LoadBalancer(east, west);
         await balancer.UntilLoggedAsync("west3 is DOWN");
         await WriteAsync("before", east);
-        await UntilIntroducedAsync(west);
 
         await east.KillAsync();
         await west.RunAsync(FailOver);
@@ -122,11 +177,22 @@ public sealed class FailoverTests
         await east.RunAsync("replica reinit --yes", "replica switchover --yes");
         await WriteAsync("failback", east);
 
-        await west.RunAsync("replica status --wait 50s", "replica promote --force --detach --yes", "put exercise 1");
-        await WriteAsync("exercise", east);
+        await west.RunAsync("replica status --wait 50s");
+        await east.KillAsync();
+        await west.RunAsync(FailOver);
+        await west.KillAsync();
+        await east.StartAsync();
+        await east.RunAsync(FailOver);
+        await WriteAsync("abandoned", east);
+        await east.KillAsync();
+        await west.StartAsync();
+        await west.AssertRefusesAsync("put early 1", "was down");
+        await east.StartAsync();
+        await WriteAsync("booted", east);
         await west.RunAsync("replica reinit --yes");
         await west.AssertEqualsAsync(east);
-        Assert.Matches("Start(?s:.*)Failover(?s:.*)Switchover", await west.RunAsync("replica status"));
+        Assert.Equal(9, (await west.RunAsync("get abandoned/ --prefix --print-value-only")).Split('\n').Length);
+        Assert.Matches("Start(?s:.*)Failover(?s:.*)Switchover(?s:.*)Failover", await west.RunAsync("replica status"));
 
         async Task WriteAsync(string phase, Site primary)
         {
@@ -144,10 +210,5 @@ public sealed class FailoverTests
         await primary.StartAsync();
         await primary.RunAsync("put colour green");
         await standby.ReplicateAsync(primary);
-        await UntilIntroducedAsync(standby);
     }
-
-    // A blank primary records no standby, so the first term begins only at the standby's next probe after the first write.
-    private static Task UntilIntroducedAsync(PaxosSite standby) =>
-        Wait.UntilAsync("both know of each other", async () => (await standby.RunAsync("replica status")).Contains("LINEAGE"));
 }

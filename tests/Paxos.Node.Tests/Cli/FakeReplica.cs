@@ -25,6 +25,8 @@ public sealed class FakeReplica : Replica.ReplicaBase
 
     public override Task<ReplicaInfo> Promote(PromoteRequest request, ServerCallContext context) => ChangeAsync(request);
 
+    public override Task<ReplicaInfo> Forget(ForgetRequest request, ServerCallContext context) => ChangeAsync(request);
+
     public override Task<ReplicaInfo> Reinitialize(ReinitializeRequest request, ServerCallContext context) => ChangeAsync(request);
 
     private Task<ReplicaInfo> ChangeAsync(IMessage request)

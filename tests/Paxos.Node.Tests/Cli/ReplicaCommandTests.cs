@@ -27,7 +27,7 @@ public sealed class ReplicaCommandTests : IAsyncLifetime
     {
         var ours = At(Stage.Streaming, it => it.SourceIsEtcd = false);
         var forced = At(Stage.Streaming, it => it.PromotedRevision = 1_000_000_040);
-        var promoted = At(Stage.Primary, it => (it.Supersedes, it.ClusterId) = (true, 2));
+        var promoted = At(Stage.Primary, it => (it.Supersedes, it.ClusterId, it.Partner) = (true, 2, "paxos@east:7000"));
         promoted.Promotions.Add(new PromotionInfo { Kind = "Failover", Term = 17, ClusterId = 2, Lineage = 1, FirstRevision = 901 });
         (string Line, object[] Responses)[] runs =
         [
@@ -45,15 +45,17 @@ public sealed class ReplicaCommandTests : IAsyncLifetime
             ("promote", [At(Stage.Fenced, it => it.PromotedRevision = 40)]),
             ("promote --yes", [At(Stage.Fenced), At(Stage.Primary)]),
             ("promote --yes", [At(Stage.Primary)]),
-            ("promote --force --detach", [forced]),
-            ("promote --force", [ours]),
+            ("promote --force --failover", [forced]),
             ("promote --force --failover --yes", [ours, new ReplicaInfo(ours) { Supersedes = true }, promoted]),
             ("status", [promoted]),
             ("promote --source-revision 40", [At(Stage.Fenced, it => (it.LagMilliseconds, it.PromotedRevision) = (400_000, 40))]),
-            ("promote --force --yes", [At(Stage.Fenced), At(Stage.Fenced), At(Stage.Primary)]),
+            ("promote --force --failover --yes", [At(Stage.Fenced), At(Stage.Fenced), At(Stage.Primary)]),
             ("reinit", [At(Stage.Streaming)]),
             ("reinit", [At(Stage.Streaming, it => it.OwnRevisions = 20)]),
             ("reinit --yes", [At(Stage.Copying), At(Stage.Streaming)]),
+            ("forget", [promoted]),
+            ("forget --yes", [promoted]),
+            ("forget --yes", [At(Stage.Primary)]),
         ];
         var transcript = new List<string>();
 
@@ -134,7 +136,7 @@ public sealed class ReplicaCommandTests : IAsyncLifetime
     public async Task A_forced_promotion_names_the_loss_even_if_its_response_is_lost()
     {
         var outcome = await RunAsync(
-            "promote --force --yes -w json", At(Stage.Streaming), At(Stage.Streaming), NoLeader, At(Stage.Primary));
+            "promote --force --failover --yes -w json", At(Stage.Streaming), At(Stage.Streaming), NoLeader, At(Stage.Primary));
 
         Assert.Equal(0, outcome.ExitCode);
         Assert.Contains("after revision 40 are lost. It was last seen at revision 42", outcome.Output, StringComparison.Ordinal);
@@ -150,9 +152,8 @@ public sealed class ReplicaCommandTests : IAsyncLifetime
 
     [Theory]
     [InlineData("status", 1, "is an etcd")]
-    [InlineData("promote --detach --yes", 2, "Add --force")]
+    [InlineData("promote --force --yes", 2, "Add --failover")]
     [InlineData("promote --failover --yes", 2, "Add --force")]
-    [InlineData("promote --force --failover --detach", 2, "exclude each other")]
     [InlineData("promote --source-revision 0 --yes", 2, "It is '0'")]
     [InlineData("fence --yes --client-urls west:6001", 2, "One is 'west:6001'")]
     [InlineData("fence --yes --client-urls https://west", 2, "One is 'https://west'")]

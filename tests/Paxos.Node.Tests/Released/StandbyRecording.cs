@@ -120,7 +120,7 @@ internal static class StandbyRecording
         await oldPrimary.RunAsync("put unreplicated write");
         await oldPrimary.Node.KillAsync();
         await successor.StartAsync();
-        await successor.RunAsync("replica promote --force --yes");
+        await successor.RunAsync("replica promote --force --failover --yes");
         await successor.Store.FillAsync();
         await oldPrimary.StartWithSourceAsync(successor.Endpoint);
         await oldPrimary.UntilStateAsync("Superseded");

@@ -77,6 +77,7 @@ internal static class StoreSamples
             new StageDifference(0, [new(Bytes("a"), default, 0, 9, 0), new(Bytes("b"), Bytes("v"), 3, 9, 2) { Lease = 1 }]) { Epoch = 2 },
             new ApplyDifference(1, 9) { Epoch = 2 },
         ],
+        [Put("a"), new SetPartner(0, new("west", 2), new(PromotionKind.Start, 1, 1)), new RaiseRevision(1, 9, 1), new SetPartner(2, null)],
     ];
 
     /// <summary>Operations that come by every part of a state.</summary>

@@ -27,6 +27,7 @@ public sealed class HealthReportTests
         new() { IsLeaderSlow = true, Timings = new(0.07, null, 500) },
         new() { Unreached = new([0x3fa2, 0x0b01]) },
         new() { HasAskedPartner = true },
+        new() { HearsPartner = true },
         new() { HasRestoreSource = true },
         new() { AdmitsAnybody = true },
         new() { StartWait = StartDecision.WaitForRescue },

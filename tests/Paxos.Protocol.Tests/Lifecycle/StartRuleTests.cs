@@ -12,8 +12,8 @@ public sealed class StartRuleTests
     [
         "* * * * True WaitForRescue",
         "* Silent * * False WaitForSource",
-        "* StandbyWithoutPrimary * * False WaitForPromotion",
-        "* Current * * False Copy",
+        "* Standby * * False WaitForPromotion",
+        "* Primary * * False Copy",
         "None None * None False Blank",
         "None None * Unrelated|OfTarget False WaitBesideBackups",
         "Explicit None * None False Restore",
@@ -50,20 +50,16 @@ public sealed class StartRuleTests
     }
 
     [Theory]
-    [InlineData(ReplicaStage.Streaming, 2_500, true)]
-    [InlineData(ReplicaStage.Streaming, 1_500, false)]
-    [InlineData(ReplicaStage.Fenced, 2_500, false)]
-    [InlineData(ReplicaStage.Replaying, 2_500, false)]
-    public void A_replica_is_copied_only_after_it_was_seen_to_reach_its_own_source(ReplicaStage stage, long later, bool isCopied)
+    [InlineData(ReplicaStage.Streaming, "west", StartDecision.WaitForPromotion)]
+    [InlineData(ReplicaStage.Primary, "north", StartDecision.WaitForSource)]
+    [InlineData(ReplicaStage.Primary, "west", StartDecision.Copy)]
+    public void Only_a_primary_without_another_standby_is_copied(ReplicaStage stage, string partner, StartDecision expected)
     {
         var start = new ReplicaStart();
-        start.OnProbe(Probe(new() { Stage = stage, Report = new() { CurrentAt = 10_000 } }));
-        Assert.Equal(StartDecision.WaitForPromotion, start.Decision);
+        var source = new SourceProbe(1, 1, SourceKind.Paxos, "") { Replica = new() { Stage = stage, Partner = new(partner, 3) } };
 
-        start.OnProbe(Probe(new() { Stage = stage, Report = new() { CurrentAt = 10_000 + later } }));
+        start.OnProbe(source, new(2, 1, SourceKind.Paxos, "") { Name = "west", IsNew = true });
 
-        Assert.Equal(isCopied, start.Decision == StartDecision.Copy);
+        Assert.Equal(expected, start.Decision);
     }
-
-    private static SourceProbe Probe(ReplicaState state) => new(1, 1, SourceKind.Paxos, "") { Replica = state };
 }

@@ -23,15 +23,10 @@ public sealed class SourceMonitorTests
         Assert.Equal(awaits, report.AwaitsPromotion);
     }
 
-    [Theory]
-    [InlineData(ReplicaStage.Streaming, false)]
-    [InlineData(ReplicaStage.Copying, true)]
-    public void A_source_that_copies_again_does_not_make_its_replica_current(ReplicaStage stage, bool lags)
-    {
-        var report = Follow(Streaming, Streaming with { Stage = stage, SourceId = Third });
-
-        Assert.Equal(lags, report.LagMilliseconds > 20_000);
-    }
+    // Until its own cluster version has risen, a replica of a replica still follows.
+    [Fact]
+    public void A_source_that_follows_a_third_cluster_does_not_make_its_replica_current() =>
+        Assert.True(Follow(Streaming, Streaming with { SourceId = Third }).LagMilliseconds > 20_000);
 
     // For 30 s the source has the replica's revision, and a new report without lag at each probe.
     private static FeederReport Follow(ReplicaState own, ReplicaState source)

@@ -4,7 +4,7 @@ using Paxos.Store;
 
 namespace Paxos.Protocol.Tests.Replicating;
 
-/// <summary>The limits of a fence's deadline and age, and the kinds of forced promotion.</summary>
+/// <summary>The limits of a fence's deadline and age.</summary>
 public sealed class SwitchRulesTests
 {
     private const long Date = 1_800_000_000_000;
@@ -63,26 +63,6 @@ public sealed class SwitchRulesTests
         var plan = PromotionPlans.Promote(At(Fenced), new(false, SourceRevision: revision), Ask(ReplicaCondition.SourceUnreachable, age));
 
         Assert.Equal(isRefused, plan.IsRefused);
-    }
-
-    [Theory]
-    [Trait("Rule", "Y9")]
-    [InlineData(ReplicaCondition.SourceUnreachable, "", 14_999, "too early")]
-    [InlineData(ReplicaCondition.SourceUnreachable, "", 15_000, "Failover")]
-    [InlineData(ReplicaCondition.SourceUnreachable, "Failover", 0, "Failover")]
-    [InlineData(ReplicaCondition.SourceUnreachable, "Detachment", 15_000, "Detachment")]
-    [InlineData(ReplicaCondition.SourceDenied, "", 15_000, "Detachment")]
-    [InlineData(ReplicaCondition.SourceDenied, "Failover", 0, "Failover")]
-    public void Force_is_what_the_owner_says_and_alone_a_failover_only_after_a_silence(
-        ReplicaCondition failure, string said, long silence, string expected)
-    {
-        var request = new PromotionRequest(IsForced: true, said == "" ? null : Enum.Parse<PromotionKind>(said));
-        var evidence = Ask(failure, age: 0) with { SilenceMilliseconds = silence, OwnId = 7 };
-
-        var plan = PromotionPlans.Promote(At(Fenced with { Stage = ReplicaStage.Streaming }), request, evidence);
-
-        Assert.Equal(expected, plan.IsEarly ? "too early" : $"{Assert.IsType<ForcePromotion>(plan.Command).Promotion!.Kind}");
-        Assert.Equal(expected != "Detachment", plan.Mark is not null);
     }
 
     [Fact]

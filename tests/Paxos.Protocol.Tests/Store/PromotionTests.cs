@@ -1,5 +1,4 @@
 using Paxos.Primitives.Encoding;
-using Paxos.Primitives.Modes;
 using Paxos.Protocol.Tests.Snapshots;
 using Paxos.Replication;
 using Paxos.Serving.Sessions;
@@ -47,21 +46,22 @@ public sealed class PromotionTests
     public void A_detachment_outranks_nobody_until_it_becomes_a_failover()
     {
         Force(PromotionKind.Detachment, revision: 100);
-        Assert.Equal((ClusterMode.Detached, false, false), (store.Replica.Mode, Last.Outranks(First), First.Outranks(Last)));
+        Assert.Equal((true, false, false), (store.Replica.IsDetached, Last.Outranks(First), First.Outranks(Last)));
 
         Force(PromotionKind.Failover, revision: 200);
 
-        Assert.Equal((ClusterMode.Primary, true), (store.Replica.Mode, Last.Outranks(First)));
+        Assert.Equal((false, true), (store.Replica.IsDetached, Last.Outranks(First)));
     }
 
     [Fact]
-    public void A_detached_cluster_goes_back_to_its_sources_revisions()
+    public void A_cluster_that_yields_goes_back_to_its_sources_revisions()
     {
         Force(PromotionKind.Detachment, revision: 1_000);
         store.Apply(Put("exercise", "1"));
+        Run(new SetPartnerWait(store.Replica.Sequence, Waits: true));
         var probe = new ProbeSource { Target = new("", 0, OwnId: 2), Result = new(1, Revision: 10, SourceKind.Paxos, "") };
 
-        Run(ReplicaPlans.Reinitialize(Run(new ReadReplicaState()), probe).Command!);
+        Run(ReplicaPlans.Reinitialize(Run(new ReadReplicaState()), probe, "west").Command!);
         var (manifest, chunks) = SnapshotSamples.Encode(SnapshotSamples.Source(new StateMachine(1, store, new SessionTable())));
         Feed(new BeginCopy(SourceId: 1, Revision: 10));
 
@@ -98,6 +98,39 @@ public sealed class PromotionTests
         Assert.True(Run(new SetPartnerWait(store.Replica.Sequence, Waits: false)).IsAccepted);
         store.PassTime(1_009_000);
         Assert.Equal(1, Assert.IsType<RangeResult>(store.Read(read)).Count);
+    }
+
+    [Fact]
+    public void A_jump_keeps_the_term_and_counts_for_no_own_revisions()
+    {
+        var source = new SourceProbe(1, 10, SourceKind.Paxos, "") { Replica = new() { History = store.Replica.History } };
+        Force(PromotionKind.Failover, revision: 100);
+        var term = Last;
+
+        Assert.False(Run(new RaiseRevision(store.Replica.Sequence - 1, 500, Date + 1)).IsAccepted);
+        var raised = Run(new RaiseRevision(store.Replica.Sequence, 500, Date + 1));
+
+        Assert.Equal((500, false, 0), (raised.Revision, Last.Outranks(term), ReplicaPlans.CountOwnRevisions(raised, source)));
+    }
+
+    // A learner of 0.8 beside this one must have the same state.
+    [Fact]
+    public void No_partner_is_recorded_below_its_cluster_version()
+    {
+        var older = new KeyValueStore();
+        older.RaiseVersion(ClusterVersion.Previous);
+        older.Apply(Put("a", "1"));
+        ReplicaOperation[] commands =
+        [
+            new SetPartner(0, new("west", 2), First), new RaiseRevision(0, 50, Date),
+            new DemoteSource(2, "west", 1) { IsFailover = true, SharedRevision = 2 },
+            new ForcePromotion(100) { Promotion = new(PromotionKind.Failover, 1, Date) },
+        ];
+
+        var states = Array.ConvertAll(commands, it => Assert.IsType<ReplicaResult>(older.Apply(it)).State);
+
+        Assert.Equal([0, 0, 1, 2], states.Select(it => it.Sequence));
+        Assert.All(states, it => Assert.True(it is { Partner: null, SharedRevision: null }));
     }
 
     [Fact]

@@ -81,12 +81,15 @@ public sealed class ReplicaFactsTests
             AwaitsPartner = true,
             Supersession = supersession,
             Rewinds = 2,
+            Partner = new("west", 2),
+            SharedRevision = 0,
         };
         ReplicaOperation[] commands =
         [
             new ReportProgress("east", report), new RecordStandby(promotion, state.Standbys[1]), new SetPartnerWait(7, Waits: true),
             new PromoteReplica(1) { Promotion = promotion }, new ForcePromotion(9) { Promotion = promotion },
-            new CopyHistory(state.History),
+            new CopyHistory(state.History), new SetPartner(7, state.Partner, promotion), new SetPartner(7, Partner: null),
+            new RaiseRevision(7, 8, 9), new DemoteSource(1, "west", 2) { IsFailover = true, SharedRevision = 0 },
             new DemoteSource(1, "west", 2) { Supersession = supersession }, new ReinitializeReplica(1) { Rewinds = true },
         ];
 

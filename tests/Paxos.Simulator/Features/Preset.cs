@@ -1,6 +1,7 @@
 using Paxos.Simulator.Archiving;
 using Paxos.Simulator.Flow;
 using Paxos.Simulator.Lifecycle.Drills;
+using Paxos.Simulator.Lifecycle.Pairs;
 using Paxos.Simulator.Running;
 using Paxos.Simulator.Watching;
 
@@ -43,6 +44,7 @@ internal sealed record Preset(string Name, Feature? Features, string FirstCounte
         new("gray", Feature.None, nameof(Counters.CutLinks)) { Script = GrayRun.Of, ChangesLeaders = false },
         new("thin", Feature.None, nameof(Counters.ThinBytes)) { Script = it => new ThinRun(it), ChangesLeaders = false },
         new("health", Feature.None, nameof(Counters.ClaimsTried)) { Script = Health.HealthRun.Of, ChangesLeaders = false },
+        new("pair", Feature.None, nameof(Counters.ReplacedBoots)) { Script = it => new PairRun(it), ChangesLeaders = false },
     ];
 
     /// <summary>Its own course of events; null if the features decide that.</summary>

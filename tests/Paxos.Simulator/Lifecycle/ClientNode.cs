@@ -37,8 +37,8 @@ internal sealed class ClientNode
         this.site = site;
         this.process = process;
         incarnation = process.Incarnation;
-        dateOffset = Region.StartDate + region.Random.Next(-region.SkewMax, region.SkewMax);
-        options = region.Feeders with { Name = process.Name, TokenKey = region.DrawTokenKey() };
+        dateOffset = Region.StartDate + site.ClockOffset + region.Random.Next(-region.SkewMax, region.SkewMax);
+        options = region.Feeders with { Name = process.Name, ClusterName = site.Name, TokenKey = region.DrawTokenKey() };
         (link, loop) = CreateFeeder();
         region.Agenda.After(0, Poll);
     }
@@ -126,20 +126,13 @@ internal sealed class ClientNode
         }
 
         var plan = Plan(command, known);
-        while (plan.IsEarly && IsOpen)
-        {
-            region.Agenda.Run(1_000);
-            plan = Plan(command, known);
-        }
-
         if (plan.IsRefused)
         {
             region.Note($"{site.Name} says: {plan.Blocker}");
             return Outcome.Refused;
         }
 
-        var isDone = (plan.Command is null || Call(plan.Command, RequestKind.Write) is ReplicaResult { IsAccepted: true })
-            && (plan.Mark is null || Call(plan.Mark, RequestKind.Write) is ReplicaResult);
+        var isDone = plan.Command is null || Call(plan.Command, RequestKind.Write) is ReplicaResult { IsAccepted: true };
         return isDone ? Outcome.Done : Outcome.Unknown;
 
         OperationResult? Call(Operation operation, RequestKind kind) => isOpenToAnybody
@@ -197,18 +190,16 @@ internal sealed class ClientNode
                 Probe(known, sourceId),
                 new RequestFence(site.Name) { Options = new() { Promotes = command == OwnerCommand.Switchover } }),
             OwnerCommand.UndoFence => ReplicaPlans.Unfence(known.State),
-            OwnerCommand.Reinitialize => ReplicaPlans.Reinitialize(known, Probe(known, clusterId: 0)),
-            OwnerCommand.Promote => Promote(new(IsForced: false)),
-            OwnerCommand.Force => Promote(new(IsForced: true)),
-            OwnerCommand.Detach => Promote(new(IsForced: true, PromotionKind.Detachment)),
-            _ => Promote(new(IsForced: true, PromotionKind.Failover)),
+            OwnerCommand.Reinitialize => Feeder.PlanNewCopy(known, Probe(known, clusterId: 0)),
+            OwnerCommand.Forget => PromotionPlans.Forget(known, partnerId: 0, Ask()),
+            _ => PromotionPlans.Promote(known, new(IsForced: command == OwnerCommand.FailOver), Ask()),
         };
 
-        ReplicaPlan Promote(PromotionRequest request)
+        SourceEvidence Ask()
         {
             var probe = Probe(known, sourceId);
             string[] running = ReplicaPlans.NeedsStoppedSource(known.State) && probe.Failure is null ? [Sites.Etcd] : [];
-            return PromotionPlans.Promote(known, request, Feeder.ToEvidence(probe, running));
+            return Feeder.ToEvidence(probe, running);
         }
     }
 

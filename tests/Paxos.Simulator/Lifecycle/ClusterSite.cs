@@ -58,8 +58,8 @@ internal sealed class ClusterSite : Site
 
     public override List<ClientNode> Nodes => clients.FindAll(node => node.IsOpen);
 
-    /// <summary>Whether it lets no other cluster raise its version, as one of 0.8.0 with an absent member.</summary>
-    public bool RefusesRaise { get; init; }
+    /// <summary>By how much the clocks of its client nodes are ahead, in milliseconds.</summary>
+    public long ClockOffset { get; init; }
 
     /// <summary>How many of a source's keys and changes the feeders have sent to the log, with those that the store already had.</summary>
     public long LoggedEntries { get; set; }
@@ -177,6 +177,7 @@ internal sealed class ClusterSite : Site
             IsCopying = state.IsCopying,
             IsWritable = node.Mode is { Mode: ClusterMode.Primary, IsAskingPartner: false },
             HasHistory = state.History.Last is not null,
+            PartnerId = state.Partner?.ClusterId ?? 0,
             Replication = health.Condition,
             SourceId = state.IsReplica ? state.SourceId : 0,
             Lag = TimeSpan.FromMilliseconds(health.LagMilliseconds),
@@ -230,7 +231,8 @@ internal sealed class ClusterSite : Site
                 RestoreMode = (process.NodeOf(Role.Learner) as Learner)?.RestoreMode,
                 Replication = mode is { } known && (isReplica || !replication!.IsHealthy) ? (known, replication!.Condition) : null,
                 HasRestoreSource = process.Plan.Has(Role.Learner) && Manifest.Restore is not null,
-                HasAskedPartner = client?.Feeder.IsAskingPartner == false,
+                HasAskedPartner = client?.Feeder.HasAskedPartner == true,
+                HearsPartner = client?.Feeder.HearsPartner == true,
                 IsArchiveUnhealthy = archiver?.EvaluateHealth().IsHealthy == false,
             },
         };

@@ -181,8 +181,6 @@ internal sealed class SourceLink(Region region, ClusterSite own, ClientNode call
         }
 
         var (operation, kind) = Translate(call);
-        var isIgnored = operation is ReplicaOperation { HasFacts: true } && cluster is { RefusesRaise: true, State.History.Last: null };
-        operation = isIgnored ? new ReadReplicaState() : operation;
         node.Serve(Login, operation, kind, result => respond(Complete(cluster, node, call, result)));
     }
 
@@ -191,7 +189,7 @@ internal sealed class SourceLink(Region region, ClusterSite own, ClientNode call
         watch = call is OpenSourceWatch open ? new SourceWatch(region, source, open.From) : watch;
         return (call, result) switch
         {
-            (ProbeSource it, ReplicaResult known) => Set(it, node!.Feeder.Present(known, source.Name)),
+            (ProbeSource it, ReplicaResult known) => Set(it, node!.Feeder.Present(known, source.Name, it.Target.OwnId)),
             (ReadSourceRange it, RangeResult page) => Set(it, ToPage(source, it, page)),
             (ReadSourceKeys it, TransactionResult all) =>
                 Set(it, new([.. all.Results.Cast<RangeResult>().SelectMany(page => page.KeyValues)], More: false)),

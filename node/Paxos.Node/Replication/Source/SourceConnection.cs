@@ -97,7 +97,7 @@ internal sealed class SourceConnection : IDisposable
                 return SourceProbe.Of(response.ClusterId, Urls, result) with
                 {
                     Learners = response.Learners,
-                    IsDetached = response.IsDetached,
+                    Name = SourceException.ToDetail(response.Name),
                 };
             }
             catch (RpcException failure) when (failure.StatusCode == StatusCode.Unimplemented)
@@ -158,7 +158,7 @@ internal sealed class SourceConnection : IDisposable
         where TResult : OperationResult
     {
         var payload = ByteString.CopyFrom(OperationCodec.Encode(operation).Span);
-        var request = new Protos.ReplicaMessage { Payload = payload, ReadsFields = true };
+        var request = new Protos.ReplicaMessage { Payload = payload, ClusterId = target.OwnId, ReadsFields = true };
         var response = await CallAsync(call => new Protos.Replica.ReplicaClient(Channel).ExchangeAsync(request, call), timeout);
         var result = OperationResultCodec.Decode(response.Payload.Memory);
 

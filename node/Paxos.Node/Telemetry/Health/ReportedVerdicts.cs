@@ -16,6 +16,7 @@ internal static class ReportedVerdicts
             : null,
         AdmitsAnybody = status.AdmitsAnybody == true,
         HasAskedPartner = status.HasAskedPartner,
+        HearsPartner = status.HearsPartner,
         IsArchiveUnhealthy = status.ArchiveNeedsAttention,
         HasUnrestoredBackups = status.Archive is { OtherClusters: not "" },
         HasWrongClock = Math.Abs(status.ClockOffsetMilliseconds) > ClockOffsetMillisecondsMax,

@@ -17,8 +17,7 @@ internal sealed class BrokenHistories(Region region, ReplicaJudge judge, Replica
 
     public Action[] All =>
     [
-        Heal, Heal, LackRoom, Bump, RestoreAndCompact, RestoreBehindHeartbeat, RestoreLongAgo, RestoreWithinRevision, FollowInChain,
-        LoseKeysAndCompact,
+        Heal, Heal, LackRoom, Bump, RestoreAndCompact, RestoreBehindHeartbeat, RestoreLongAgo, RestoreWithinRevision, LoseKeysAndCompact,
     ];
 
     private void Heal()
@@ -132,31 +131,6 @@ internal sealed class BrokenHistories(Region region, ReplicaJudge judge, Replica
 
         Operation Put(int index) =>
             index == 20 ? clients.Put("many20") : new PutOperation(ReplicaClients.Bytes($"many{index:00}"), default);
-    }
-
-    private void FollowInChain()
-    {
-        var last = admin.StartReplica("d", replica, nodes: 1);
-        admin.Settle();
-        for (var round = 0; round < 6 && source is EtcdSite etcd; round++)
-        {
-            etcd.ChangeTwice([.. Enumerable.Range(0, 4).Select(index => (ReplicaClients.Bytes($"a{index}"), region.Random.Chance(0.5)))]);
-        }
-
-        Write("chain");
-        admin.Settle();
-        CompactPast();
-        region.RunUntil("the fault", 60, () => replica.State.Fault is not null || replica.Store.Revision == source.Store.Revision);
-        admin.RequestResync(replica);
-        if (NeedsConsent(last))
-        {
-            region.RunUntil("the fault", 120, () => last.State.Fault is not null || last.Store.Revision == source.Store.Revision);
-            admin.RequestResync(last);
-        }
-
-        region.RunUntil("a healed chain", 120, () => last.Store.Revision == source.Store.Revision);
-        last.Stop(isGraceful: true);
-        region.Sites.Remove(last.Name);
     }
 
     // The replica gets the writes, and the source returns without them.

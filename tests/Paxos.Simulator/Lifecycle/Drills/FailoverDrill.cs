@@ -3,7 +3,7 @@ using Paxos.Store;
 
 namespace Paxos.Simulator.Lifecycle.Drills;
 
-/// <summary>A forced promotion, as a failover or as an exercise, and the return of the old primary.</summary>
+/// <summary>A forced promotion, and the return of an old primary that has run on behind a partition.</summary>
 internal sealed class FailoverDrill(Region region, ReplicaJudge judge, ReplicaClients clients, ReplicaAdmin admin, ClusterSite replica)
 {
     private const long Lease = 200;
@@ -16,10 +16,9 @@ internal sealed class FailoverDrill(Region region, ReplicaJudge judge, ReplicaCl
         source.Run(new GrantLeaseOperation(Lease, LeaseSeconds));
         source.Run(clients.Put("record") with { Lease = Lease });
         region.Agenda.Run(1_000 + (30 * region.LatencyMax));
-        source.IsStopped = region.Random.Chance(0.75);
-        var isFailover = source.IsStopped && region.Random.Chance(0.7);
+        source.IsStopped = source is ClusterSite || region.Random.Chance(0.75);
         judge.IsSuspended = true;
-        Force(replica, detaches: !isFailover);
+        Force(replica);
         var lease = replica.Store.Current().Leases.Single(it => it.Id == Lease);
         Expect(lease.TimeToLiveSeconds == LeaseSeconds, "a failover changes the time of a lease");
         if (source is not ClusterSite old)
@@ -33,11 +32,8 @@ internal sealed class FailoverDrill(Region region, ReplicaJudge judge, ReplicaCl
         SetSource(old, replica);
         SetSource(replica, old);
         region.Agenda.Run(15_000);
-        Expect(source.AcceptsWrites != isFailover, isFailover ? "Y9: an old primary goes on" : "Y9: an exercise stops the primary");
-        if (isFailover)
-        {
-            CheckSuperseded(old);
-        }
+        Expect(!source.AcceptsWrites, "Y9: an old primary goes on");
+        CheckSuperseded(old);
     }
 
     private static void SetSource(ClusterSite cluster, ClusterSite other)
@@ -60,15 +56,15 @@ internal sealed class FailoverDrill(Region region, ReplicaJudge judge, ReplicaCl
         }
 
         replica.IsStopped = true;
-        Force(old, detaches: false);
+        Force(old);
         replica.IsStopped = false;
         region.Agenda.Run(15_000);
         Expect(source.AcceptsWrites && !replica.AcceptsWrites, "Y9: force does not reverse a failover");
     }
 
-    private void Force(ClusterSite cluster, bool detaches)
+    private void Force(ClusterSite cluster)
     {
-        admin.Promote(cluster, new(IsForced: true, detaches ? PromotionKind.Detachment : PromotionKind.Failover));
+        admin.Promote(cluster, new(IsForced: true));
         region.RunUntil("the forced promotion", 2, () => cluster.AcceptsWrites, stepMilliseconds: 1);
     }
 

@@ -206,8 +206,11 @@ internal sealed class FenceDrills(Region region, ReplicaJudge judge, ReplicaClie
 
         region.RunUntil("the end of a fence whose users have changed", 10, () => source.AcceptsWrites);
         region.RunUntil("the stop of the replica", 10, () => replica.Nodes[0].Feeder.Health.Condition == ReplicaCondition.Diverged);
-        ReplicaJudge.Require(
-            replica.Store.Access.State.Revision == revision, "access", () => "a change of a fenced etcd's users has reached the replica.");
+
+        // A replica that locks itself raises the revision too.
+        var isKept = !replica.Store.Access.Roles.ContainsKey("late")
+            && replica.Store.Access.State.Revision <= revision + (replica.State.IsLocked ? 1 : 0);
+        ReplicaJudge.Require(isKept, "access", () => "a change of a fenced etcd's users has reached the replica.");
     }
 
     // The judge compares the times at the promotion.

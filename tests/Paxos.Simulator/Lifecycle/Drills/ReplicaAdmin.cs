@@ -10,10 +10,7 @@ internal sealed class ReplicaAdmin(Region region, ReplicaJudge judge, ReplicaCli
 {
     /// <summary>A cluster with one process of all roles, and further ones that are only client nodes.</summary>
     public static ClusterSite CreateCluster(Region region, string name, int nodes) =>
-        new(region, name, new([.. Topology.Together(1).Processes, .. Topology.Apart(0, 0, 0, clients: nodes - 1).Processes]))
-        {
-            RefusesRaise = region.Random.Chance(0.5),
-        };
+        new(region, name, new([.. Topology.Together(1).Processes, .. Topology.Apart(0, 0, 0, clients: nodes - 1).Processes]));
 
     public ClusterSite StartReplica(string name, Site source, int nodes)
     {
@@ -33,7 +30,7 @@ internal sealed class ReplicaAdmin(Region region, ReplicaJudge judge, ReplicaCli
     public ReplicaPlan Unfence(ClusterSite cluster) => Send(cluster, (_, known) => ReplicaPlans.Unfence(known.State));
 
     public ReplicaPlan Reinitialize(ClusterSite cluster) =>
-        Send(cluster, (node, known) => ReplicaPlans.Reinitialize(known, node.Probe(known, clusterId: 0)));
+        Send(cluster, (node, known) => node.Feeder.PlanNewCopy(known, node.Probe(known, clusterId: 0)));
 
     public ReplicaPlan Promote(ClusterSite cluster, PromotionRequest request = default) => Send(cluster, (node, known) =>
     {
@@ -101,15 +98,7 @@ internal sealed class ReplicaAdmin(Region region, ReplicaJudge judge, ReplicaCli
         replica.Nodes[0].Feeder.Health.Condition is >= ReplicaCondition.SourceReplaced and <= ReplicaCondition.Diverged;
 
     private static void Apply(ClientNode node, ReplicaPlan plan, Action<ReplicaProblem?> done) =>
-        node.Send(Caller.Node, plan.Command!, RequestKind.Write, result =>
-        {
-            if (result is ReplicaResult { IsAccepted: true } && plan.Mark is { } mark)
-            {
-                node.Send(Caller.Node, mark, RequestKind.Write, _ => { });
-            }
-
-            done(null);
-        });
+        node.Send(Caller.Node, plan.Command!, RequestKind.Write, _ => done(null));
 
     private bool HasLostSource(ClusterSite cluster) => cluster.State.IsReplica
         ? region.At(cluster.State.Source).IsStopped

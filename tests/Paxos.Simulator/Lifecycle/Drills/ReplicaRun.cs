@@ -6,8 +6,8 @@ using Paxos.Store;
 namespace Paxos.Simulator.Lifecycle.Drills;
 
 /// <summary>
-/// One or two replicas follow an etcd or a cluster of this store, while administrators fence, undo and promote at random, and feeders fail.
-/// Then the faults end, a bad day comes and goes, and a last switch must succeed at the first attempt.
+/// One or two replicas follow an etcd, or one a cluster of this store, while administrators fence, undo and promote at random, and feeders
+/// fail. Then the faults end, a bad day comes and goes, and a last switch must succeed at the first attempt.
 /// </summary>
 internal sealed class ReplicaRun : ISeededRun
 {
@@ -56,7 +56,7 @@ internal sealed class ReplicaRun : ISeededRun
         var source = judge.Owner;
         Prepare(source);
         region.TimeoutRate = region.Pick(0, 0.01, 0.03, 0.1);
-        var promotes = source is ClusterSite { RefusesRaise: false } || region.Random.Chance(0.4);
+        var promotes = source is ClusterSite || region.Random.Chance(0.4);
         var count = Math.Min(region.Random.Next(30, region.Pick(100, 400)), region.Scenario.Options.OperationsMax);
         for (; Operations < count; Operations++)
         {
@@ -93,7 +93,8 @@ internal sealed class ReplicaRun : ISeededRun
             clients.Write();
         }
 
-        ours.AddRange(region.Pick("b", "b", "bc").Select(name => admin.StartReplica($"{name}", source, DrawNodes())));
+        var names = source is EtcdSite ? region.Pick("b", "b", "bc") : "b";
+        ours.AddRange(names.Select(name => admin.StartReplica($"{name}", source, DrawNodes())));
     }
 
     private void Act(ClusterSite cluster, bool promotes)
@@ -161,6 +162,12 @@ internal sealed class ReplicaRun : ISeededRun
         }
 
         var source = judge.Owner;
+        for (var round = 0; round < 6 && source is EtcdSite etcd; round++)
+        {
+            etcd.ChangeTwice([.. Enumerable.Range(0, 4).Select(index => (ReplicaClients.Bytes($"a{index}"), region.Random.Chance(0.5)))]);
+        }
+
+        admin.Settle();
         admin.FenceAndWait(replica);
         admin.PromoteAndWait(replica);
         replica.Run(clients.Put("promoted"));
@@ -168,7 +175,10 @@ internal sealed class ReplicaRun : ISeededRun
         if (source is ClusterSite && !IsSlow)
         {
             CheckUsersFollow(replica, source);
-            CheckLagOfChain(source);
+        }
+        else if (!IsSlow)
+        {
+            CheckStandbyOfSuccessor(replica);
         }
     }
 
@@ -179,15 +189,11 @@ internal sealed class ReplicaRun : ISeededRun
         ReplicaJudge.Require(replica.Store.Access.Roles.ContainsKey("last"), "replica-liveness", () => $"{replica} lacks a new role.");
     }
 
-    // A switch makes the former primary's other replica the end of a chain.
-    private void CheckLagOfChain(Site middle)
+    // The history that a promoted cluster has from an etcd can lack changes, which its own standby must put up with.
+    private void CheckStandbyOfSuccessor(ClusterSite successor)
     {
-        if (ours.Find(it => it.State.IsReplica && it.State.Source == middle.Name) is { } last)
-        {
-            middle.Nodes.ForEach(node => node.IsCutOff = true);
-            region.Agenda.Run(30_000);
-            var lag = last.Nodes.Min(node => node.Feeder.Health.LagMilliseconds);
-            ReplicaJudge.Require(lag > 20_000, "replica-status", () => $"the lag of {last} is {lag} ms after 30 s without the primary.");
-        }
+        region.Feeders = region.Feeders with { EntryBytesMax = 2 * region.Feeders.EntryBytesMax };
+        admin.StartReplica("d", successor, nodes: 1);
+        admin.Settle();
     }
 }

@@ -88,6 +88,7 @@ internal sealed class AdviceFollower(Fleet fleet, Habits habits)
         {
             var it when it.Advises(ReplicaAdvice.GiveLogin) && !manifest.HasSourceLogin => GiveLogin(cluster),
             { Start: null } => null,
+            { Replication: ReplicaCondition.SourceRefuses } when cluster != fleet.Primary => AdviseRefused(cluster),
             _ when cluster != fleet.Primary => NamePrimary(cluster),
             { Start: StartDecision.WaitBesideBackups or StartDecision.WaitAtUsedTarget } => AdviseBesideBackups(cluster),
             var it when it.Advises(ReplicaAdvice.PromoteSource) && habits.Chance(0.6) => Force(fleet.At(manifest.Source)!),
@@ -109,7 +110,9 @@ internal sealed class AdviceFollower(Fleet fleet, Habits habits)
     private Action? AdviseReplica(KnownCluster cluster) => cluster.Status! switch
     {
         _ when cluster is { Site: Sites.Etcd, FencedBy.IsLost: true } => Run(cluster, OwnerCommand.DisarmAlarms),
-        { Replication: ReplicaCondition.Primary or ReplicaCondition.Ignored } when cluster != fleet.Primary => Recreate(cluster),
+        { Replication: ReplicaCondition.Primary or ReplicaCondition.Ignored or ReplicaCondition.PartnerAway }
+            when cluster != fleet.Primary => Recreate(cluster),
+        { Replication: ReplicaCondition.SourceRefuses } when cluster != fleet.Primary => AdviseRefused(cluster),
         { Replication: ReplicaCondition.SourceRestored, IsCopying: true } => Recreate(cluster),
         { Replication: ReplicaCondition.AwaitingPartner } => AdviseWait(cluster),
         var it when it.Advises(ReplicaAdvice.GiveLogin) && !cluster.Manifest.HasSourceLogin => GiveLogin(cluster),
@@ -123,12 +126,29 @@ internal sealed class AdviceFollower(Fleet fleet, Habits habits)
         _ => null,
     };
 
-    // Every partner that still exists has been started.
-    private Action? AdviseWait(KnownCluster cluster) => fleet.At(cluster.Manifest.Source) switch
+    // Every partner that still exists has been started, and gets advice of its own.
+    private Action? AdviseWait(KnownCluster cluster)
     {
-        not null => cluster.Manifest.HasSourceLogin ? null : GiveLogin(cluster),
-        _ when cluster != fleet.Primary => NamePrimary(cluster),
-        _ => habits.Chance(0.5) ? Force(cluster) : Restart(cluster, cluster.Manifest with { Source = null }),
+        var other = fleet.At(cluster.Partner?.Site ?? cluster.Manifest.Source);
+        var naming = cluster.Manifest with { Source = other?.Site, HasSourceLogin = true };
+        return other switch
+        {
+            _ when cluster != fleet.Primary && !cluster.Manifest.HasSourceLogin => GiveLogin(cluster),
+            _ when cluster != fleet.Primary => NamePrimary(cluster) ?? Recreate(cluster),
+            not null when cluster.Manifest != naming => Restart(cluster, naming),
+            { Status: { IsWaiting: true } or { IsCopying: true } } when other.Manifest.Source == cluster.Site => null,
+            { Status.IsWritable: true } => () => fleet.Replace(other, other.Manifest with { Source = cluster.Site }),
+            _ when cluster.Partner is null => Restart(cluster, cluster.Manifest with { Source = null }),
+            _ => habits.Chance(0.5) ? Force(cluster) : Run(cluster, OwnerCommand.Forget),
+        };
+    }
+
+    // The primary has another standby, or this cluster names a standby.
+    private Action? AdviseRefused(KnownCluster cluster) => fleet.Primary.Partner switch
+    {
+        { IsLost: true } => NamePrimary(cluster) ?? Run(fleet.Primary, OwnerCommand.Forget),
+        { } other when other != cluster => fleet.Primary.TakesWrites ? () => fleet.Destroy(cluster) : null,
+        _ => cluster.Status!.IsWaiting ? NamePrimary(cluster) : CopyAgain(cluster),
     };
 
     private Action? AdviseArchive(KnownCluster cluster) => cluster.Status switch
@@ -142,8 +162,7 @@ internal sealed class AdviceFollower(Fleet fleet, Habits habits)
     // The primary has lost its disks, and has copied a cluster that was a primary too.
     private void Adopt(KnownCluster other, Write? archived)
     {
-        var isOlder = Write.Includes(other.Newest, Write.ListAll(archived).LastOrDefault()) && !Write.Includes(other.Newest, archived);
-        if (isOlder && !other.IsUnrecordedExercise)
+        if (Write.Includes(other.Newest, Write.ListAll(archived).LastOrDefault()) && !Write.Includes(other.Newest, archived))
         {
             throw new ViolationException("durability", $"{fleet.Primary} has copied an older state, although its archive had {archived}");
         }

@@ -17,8 +17,7 @@ internal sealed class FailoverProcedures(Fleet fleet, Habits habits, ReplicaProc
         return habits.Select(
             (FailOver, Feature.Failover, hasStandby),
             (AbandonFailover, Feature.Failover, isOurs),
-            (FailBack, Feature.Failover, isOurs),
-            (Exercise, Feature.Failover, hasStandby && habits.Chance(0.5)));
+            (FailBack, Feature.Failover, isOurs));
     }
 
     private static bool Reaches(KnownCluster cluster, KnownCluster other) =>
@@ -37,13 +36,12 @@ internal sealed class FailoverProcedures(Fleet fleet, Habits habits, ReplicaProc
             fleet.Pass(1, 10);
         }
 
-        // A forced promotion begins a history in any case, but it cannot stop a primary that has recorded none.
-        var isRecorded = old.Status is { HasHistory: true } || standby.Status is { HasHistory: true };
         if (!StopAndPromote(old, standby) || old.IsLost)
         {
             return;
         }
 
+        old.Successor = old.Partner == standby ? standby : null;
         if (habits.Chance(0.5))
         {
             fleet.Start(old.Site, habits.Chance(0.6) ? Naming(old, standby) : old.Manifest);
@@ -51,7 +49,7 @@ internal sealed class FailoverProcedures(Fleet fleet, Habits habits, ReplicaProc
         }
 
         // Where neither can call the other, it is as behind a partition.
-        if (old.IsUp && (Reaches(old, standby) || (Reaches(standby, old) && isRecorded && standby.Status is { HasHistory: true })))
+        if (old.IsUp && (Reaches(old, standby) || Reaches(standby, old)))
         {
             fleet.HealNetwork();
             AwaitSuperseded(old);
@@ -75,23 +73,25 @@ internal sealed class FailoverProcedures(Fleet fleet, Habits habits, ReplicaProc
         fleet.PrimarySite = old.Site;
         old.IsReplaced = false;
         old.Successor = standby;
-        fleet.Start(old.Site, habits.Chance(0.6) ? Naming(old, standby) : old.Manifest);
-        if (old.Successor is not null)
-        {
-            Await(old, () => old.Status?.Replication == ReplicaCondition.AwaitingPartner, "does not wait for its standby");
-            fleet.Pass(0, 5);
-            fleet.Promote(old, habits.Pick([OwnerCommand.Force, OwnerCommand.FailOver]));
-        }
 
+        // Beside the older version, only the setting makes it wait.
+        fleet.Start(old.Site, old.Partner is null || habits.Chance(0.6) ? Naming(old, standby) : old.Manifest);
+        Await(old, () => old.Status?.Replication == ReplicaCondition.AwaitingPartner, "does not wait for its standby");
+        fleet.Pass(0, 5);
+        fleet.Promote(old, OwnerCommand.FailOver);
         Await(old, () => old.TakesWrites, "takes no writes after the failover was abandoned");
         fleet.Pass(2, 6);
         standby.IsReplaced = true;
         standby.Successor = old;
         fleet.Start(standby.Site, Naming(standby, old));
+        if (habits.Chance(0.5))
+        {
+            BootBoth(old, standby);
+        }
+
         AwaitSuperseded(standby);
     }
 
-    // The successor may switch over to a third cluster before the old primary returns.
     private void FailBack()
     {
         if (PreparePair() is not var (old, standby) || !StopAndPromote(old, standby))
@@ -102,15 +102,9 @@ internal sealed class FailoverProcedures(Fleet fleet, Habits habits, ReplicaProc
         Await(standby, () => standby.TakesWrites, "takes no writes after its promotion");
         var (written, writtenAt) = (standby.Newest, fleet.Deployment.Now);
         fleet.Pass(1, 4);
-        if (fleet.FreeSite is { } site && habits.Chance(0.4))
-        {
-            var third = fleet.Start(site, habits.WriteManifest(site) with { Source = standby.Site, HasSourceLogin = true });
-            Await(third, () => third.Status?.Replication == ReplicaCondition.Streaming, "does not follow the promoted cluster");
-            replicas.SwitchTo(third);
-        }
 
         // Without the setting, it depends on being told.
-        var isTold = fleet.Primary == standby && Reaches(standby, old) && habits.Chance(0.3);
+        var isTold = Reaches(standby, old) && habits.Chance(0.3);
         old.Successor = standby;
         fleet.Start(old.Site, isTold ? old.Manifest with { Source = null } : Naming(old, standby));
         AwaitSuperseded(old);
@@ -122,25 +116,16 @@ internal sealed class FailoverProcedures(Fleet fleet, Habits habits, ReplicaProc
         }
     }
 
-    // The advice of the detached cluster's status ends it, at some later time.
-    private void Exercise()
+    // Both sites lose their power, and boot in either order.
+    private void BootBoth(KnownCluster one, KnownCluster other)
     {
-        var (primary, standby) = (fleet.Primary, habits.Pick(replicas.Standbys));
-        if (habits.Chance(0.3))
+        var sites = habits.Chance(0.5) ? new[] { one, other } : [other, one];
+        Array.ForEach(sites, it => fleet.Stop(it, isGraceful: false));
+        foreach (var cluster in sites)
         {
-            fleet.CutOff(standby);
+            fleet.Start(cluster.Site, cluster.Manifest);
+            fleet.Pass(0, 6);
         }
-
-        fleet.Run(standby, OwnerCommand.Detach);
-        fleet.Pass(2, 10);
-        fleet.HealNetwork();
-        standby.IsUnrecordedExercise = standby.Status is { HasHistory: false, IsWritable: true };
-        if (standby is { Status: { HasHistory: true, IsWritable: true }, Source: null } && standby.Manifest.Source == primary.Site)
-        {
-            throw new ViolationException(OnePrimary, $"{standby} is an exercise, and passes for the primary");
-        }
-
-        fleet.Pass(3, 6);
     }
 
     // Null while a member of either cluster has the older version.
@@ -156,12 +141,12 @@ internal sealed class FailoverProcedures(Fleet fleet, Habits habits, ReplicaProc
     {
         fleet.Stop(old, isGraceful: false);
         fleet.Pass(1, 4);
-        var isPromoted = fleet.Promote(standby, habits.Chance(0.2) ? OwnerCommand.Force : OwnerCommand.FailOver);
+        var isPromoted = fleet.Promote(standby, OwnerCommand.FailOver);
         habits.Exercised |= isPromoted ? Feature.Failover : Feature.None;
         return isPromoted;
     }
 
-    // A successor stops only a primary that writes. One that is refused for want of a login waits until it gets one.
+    // Where neither has a login for the other, the old primary waits until it gets one.
     private void AwaitSuperseded(KnownCluster old)
     {
         Await(old, () => IsSuperseded() || LacksLogin(), "is not superseded");

@@ -63,7 +63,8 @@ internal sealed class Fleet
 
         Stop(cluster, isGraceful: true);
         Deployment.Note($"starts {site}: {manifest}");
-        cluster.Successor = manifest.Source == cluster.Successor?.Site ? cluster.Successor : null;
+        var mustWait = cluster.Successor == cluster.Partner || manifest.Source == cluster.Successor?.Site;
+        cluster.Successor = mustWait ? cluster.Successor : null;
         cluster.Manifests.Add(manifest);
         Deployment.Start(site, manifest);
         cluster.IsUp = true;
@@ -276,6 +277,7 @@ internal sealed class Fleet
         {
             cluster.Id = status.ClusterId;
             cluster.Source = status.SourceId == 0 ? null : clusters.FindLast(other => other.Id == status.SourceId);
+            cluster.Partner = status.PartnerId == 0 ? null : clusters.FindLast(other => other.Id == status.PartnerId);
         }
 
         if (status?.Summarize() != before)
@@ -302,8 +304,11 @@ internal sealed class Fleet
                 source.FencedBy = command == OwnerCommand.Switchover ? cluster : source.FencedBy;
                 cluster.Promotion = new Promotion(source, IsForced: false, source.Newest);
                 break;
-            case OwnerCommand.Force or OwnerCommand.FailOver or OwnerCommand.Detach:
-                cluster.Source?.IsReplaced |= command == OwnerCommand.FailOver || !cluster.Source.IsUp;
+            case OwnerCommand.Forget:
+                cluster.Successor = null;
+                break;
+            case OwnerCommand.FailOver:
+                cluster.Source?.IsReplaced = true;
                 cluster.Successor = null;
                 cluster.Promotion = new Promotion(cluster.Source, IsForced: true, FindOwedByForce(cluster));
                 cluster.Sightings.Add(new Sighting(Deployment.Now, cluster.Newest, Current: null));

@@ -167,12 +167,8 @@ internal enum OwnerCommand
     Fence,
     UndoFence,
     Promote,
-
-    /// <summary><c>promote --force</c> alone.</summary>
-    Force,
-
     FailOver,
-    Detach,
+    Forget,
     Reinitialize,
 
     /// <summary><c>etcdctl alarm disarm</c>.</summary>

@@ -37,10 +37,10 @@ internal sealed class KnownCluster(string site, DateTimeOffset createdAt)
     /// <summary>Whether its standby was promoted by force while it was down.</summary>
     public bool IsReplaced { get; set; }
 
-    /// <summary>Whether it was detached at the initial cluster version, which cannot tell that from a failover.</summary>
-    public bool IsUnrecordedExercise { get; set; }
+    /// <summary>The partner that it was last seen to record.</summary>
+    public KnownCluster? Partner { get; set; }
 
-    /// <summary>The cluster of which it must learn before its first write, if its settings name that one.</summary>
+    /// <summary>The cluster of which it must learn before its first write, if it has recorded that one, or its settings name it.</summary>
     public KnownCluster? Successor { get; set; }
 
     /// <summary>The promotion that was requested, until its first write.</summary>
@@ -75,7 +75,7 @@ internal sealed class KnownCluster(string site, DateTimeOffset createdAt)
     /// <summary>Whether every one of its starts named a source.</summary>
     public bool IsBornStandby => Manifests.TrueForAll(manifest => manifest.Source is not null);
 
-    /// <summary>The end of its chain of sources. During a switch two clusters name each other.</summary>
+    /// <summary>Its source, or itself. During a switch two clusters name each other.</summary>
     public KnownCluster FindPrimary()
     {
         var cluster = this;

@@ -23,6 +23,8 @@ internal sealed class ReplicaProcedures(Fleet fleet, Habits habits)
     public void AddStandby()
     {
         var site = fleet.FreeSite!;
+
+        // Only an etcd can have a second replica, and no replica can have one. The others are refused, and say what to do.
         var source = Standbys.Count > 0 && habits.Chance(0.3) ? habits.Pick(Standbys) : fleet.Primary;
         InterruptCopy(fleet.Start(site, habits.WriteManifest(site) with { Source = source.Site }));
     }

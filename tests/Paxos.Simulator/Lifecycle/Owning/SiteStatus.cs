@@ -28,6 +28,9 @@ internal sealed partial record SiteStatus(DateTimeOffset At, ulong ClusterId, st
     /// <summary>Whether it has a history of promotions, which it cannot while a member of either cluster has the older version.</summary>
     public bool HasHistory { get; init; }
 
+    /// <summary>The recorded partner; 0 if there is none, as while a member has the older version.</summary>
+    public ulong PartnerId { get; init; }
+
     /// <summary>0 for a primary, also for one that was promoted.</summary>
     public ulong SourceId { get; init; }
 
@@ -43,13 +46,13 @@ internal sealed partial record SiteStatus(DateTimeOffset At, ulong ClusterId, st
 
     /// <summary>Whether it takes nothing from its source until it has resynchronized, or copies again.</summary>
     public bool HasStopped => Replication is ReplicaCondition.SourceCompacted or ReplicaCondition.SourceRestored
-        or ReplicaCondition.Diverged or ReplicaCondition.Superseded;
+        or ReplicaCondition.Diverged or ReplicaCondition.Superseded or ReplicaCondition.SourceRefuses;
 
     /// <summary>Whether the replica's status names this step.</summary>
     public bool Advises(ReplicaAdvice step)
     {
         var started = IsCopying ? ClusterMode.Copying : ClusterMode.Standby;
-        return ReplicaHealth.Advise(Replication, IsWaiting ? ClusterMode.Waiting : started, Start).Contains(step);
+        return ReplicaHealth.Advise(Replication, IsWaiting ? ClusterMode.Waiting : started, Start, isPaired: PartnerId != 0).Contains(step);
     }
 
     /// <summary>The histories in the commands <c>backup abandon</c> of its sentences.</summary>
