@@ -8,20 +8,17 @@ using Paxos.Cli.Output;
 namespace Paxos.Cli.Archives;
 
 /// <summary>What <c>backup list</c> shows: the backups, the windows that can be restored, and the histories if there are several.</summary>
-/// <remarks>
-/// A history holds the base backups and log of one cluster ID and timeline. A chain is a gapless part of a history, and so one window for
-/// point-in-time recovery.
-/// </remarks>
+/// <remarks>A history holds the base backups and log of one cluster ID and timeline.</remarks>
 internal sealed class ArchiveListing
 {
     private readonly List<ListedBackup> backups;
-    private readonly List<Chain> chains;
+    private readonly List<RecoveryWindow> windows;
     private readonly List<(History History, bool IsSuperseded, string Text)> histories;
     private readonly ArchiveVerdict verdict;
     private readonly bool lacksKey;
 
     /// <exception cref="Backup.Storage.BackupException">The archive cannot be listed, or has no backup.</exception>
-    public ArchiveListing(Archive archive, RestorePoint point, WorkProgress progress)
+    public ArchiveListing(Archive archive, RestorePoint point, DateTimeOffset now, WorkProgress progress)
     {
         var clusterId = point.ClusterId;
         verdict = new RestoreForecast().Judge(archive, point);
@@ -38,7 +35,7 @@ internal sealed class ArchiveListing
             throw RestorePlan.NoBackup(archive, clusterId);
         }
 
-        chains = RestorePlan.ListChains(archive, clusterId, progress);
+        windows = [.. byAge.SelectMany(history => RecoveryWindow.ListAll(history, now, progress)).OrderBy(window => window.From)];
         lacksKey = byAge.SelectMany(history => history.Tags)
             .Any(tag => tag.Kind is TagKind.LogKey or TagKind.BaseKey && !archive.Keys.Has(tag.KeyId));
         var superseded = HistoryCatalog.FindSuperseded(byAge);
@@ -52,17 +49,17 @@ internal sealed class ArchiveListing
         ["sentence"] = verdict.Sentence,
     };
 
-    /// <summary>Window starts are rounded up to a whole second. A history's marker records which history it branched from.</summary>
+    /// <summary>A history's marker records which history it branched from.</summary>
     public JsonObject ToJson() => new()
     {
         ["backups"] = new JsonArray([.. backups.Select(backup => backup.ToJson())]),
-        ["windows"] = new JsonArray([.. chains.Select(chain => new JsonObject
+        ["windows"] = new JsonArray([.. windows.Select(window => new JsonObject
         {
-            ["clusterId"] = $"{chain.Archive.ClusterId:x16}",
-            ["timeline"] = $"{chain.Archive.Id.Timeline:x8}",
-            ["from"] = Moment.FormatNext(chain.From),
-            ["to"] = chain.LastSecond,
-            ["gap"] = chain.GapText.Length == 0 ? null : chain.GapText,
+            ["clusterId"] = $"{window.Chain.Archive.ClusterId:x16}",
+            ["timeline"] = $"{window.Chain.Archive.Id.Timeline:x8}",
+            ["from"] = Moment.Format(window.From),
+            ["to"] = Moment.Format(window.To),
+            ["gap"] = window.Ending.Length == 0 ? null : window.Ending,
         })]),
         ["histories"] = new JsonArray([.. histories.Select(entry => new JsonObject
         {
@@ -91,8 +88,7 @@ internal sealed class ArchiveListing
             output.WriteLine($"{state}: {PrintableText.FromText(text)}.");
         }
 
-        chains.ForEach(chain =>
-            output.WriteLine($"Cluster {chain.Archive.Id}: any point in time {chain.Window}. {chain.GapText}".TrimEnd()));
+        windows.ForEach(it => output.WriteLine($"Cluster {it.Chain.Archive.Id}: any point in time {it}. {it.Ending}".TrimEnd()));
         if (lacksKey && verdict.IsRestorable)
         {
             output.WriteLine("Some earlier points in time need a key that was not given. 'paxosctl backup verify' names the first object.");

@@ -85,7 +85,8 @@ internal static class BackupCommand
             var id = PointArguments.ParseCluster(parsed.GetValue(cluster));
             using var archive = await arguments.OpenAsync(parsed, context, cancellationToken);
             var point = id is null ? await arguments.CompleteAsync(new(), parsed, context, cancellationToken) : new() { ClusterId = id };
-            var listing = await ArchiveArguments.RunAsync(context, it => new ArchiveListing(archive, point, it), cancellationToken);
+            var now = context.Environment.Time.GetUtcNow();
+            var listing = await ArchiveArguments.RunAsync(context, it => new ArchiveListing(archive, point, now, it), cancellationToken);
             context.Printer.Print(listing.ToJson(), listing.Write);
         });
     }

@@ -27,9 +27,6 @@ internal sealed class ChangeReader(KeySelection keys, Action<KeyChange> report)
     private readonly List<(long After, long Last)> archived = [];
     private (long After, long Last)? watched;
 
-    /// <summary>Says of each time in which another cluster had taken this one's place.</summary>
-    public SortedSet<string> Supersessions { get; } = new(StringComparer.Ordinal);
-
     /// <summary>The first revision that was read.</summary>
     public long FirstRevision => Known.Select(range => range.After + 1).DefaultIfEmpty().Min();
 
@@ -49,7 +46,6 @@ internal sealed class ChangeReader(KeySelection keys, Action<KeyChange> report)
         foreach (var ancestor in Ancestor.ListAll(catalog, catalog.Choose(point)))
         {
             var timeline = ancestor.History.Archive;
-            Supersessions.UnionWith(timeline.ListSuperseded().Where(it => it.To >= since).Select(it => it.Sentence));
 
             // A restore's jump has no changes.
             archived.AddRange(ancestor.RestoredAt is { } origin ? [(origin.Revision, origin.NextRevision)] : []);

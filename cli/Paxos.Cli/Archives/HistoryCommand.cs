@@ -17,6 +17,7 @@ internal sealed class HistoryCommand(int limit)
 {
     // The newest changes, sorted by revision and then by the order in which they were read.
     private readonly SortedDictionary<(long Revision, long Order), KeyChange> changes = [];
+    private List<BlindSpan> blindSpans = [];
     private long totalChanges;
 
     public static Command Create(CommandBinder binder)
@@ -51,6 +52,8 @@ internal sealed class HistoryCommand(int limit)
                 if (archive is not null)
                 {
                     await ArchiveArguments.RunAsync(context, it => reader.ReadArchive(archive, point, from, 0, it), cancellationToken);
+                    history.blindSpans = await ArchiveArguments.RunAsync(
+                        context, it => ListBlindSpans(new HistoryCatalog(archive), point, from, it), cancellationToken);
                 }
             }
             catch (BackupException failure) when (!arguments.IsNamed(parsed, context) && !named.NamesHistory)
@@ -66,6 +69,12 @@ internal sealed class HistoryCommand(int limit)
             history.Print(context, reader);
         });
     }
+
+    private static List<BlindSpan> ListBlindSpans(HistoryCatalog catalog, RestorePoint point, DateTimeOffset from, WorkProgress progress) =>
+    [
+        .. catalog.ListLineage(catalog.Choose(point)).SelectMany(history => new Testimony(history, progress).ListBlindSpans(from))
+            .Where(span => span.MayHideChanges).OrderBy(span => span.From),
+    ];
 
     private void Add(KeyChange change)
     {
@@ -95,9 +104,11 @@ internal sealed class HistoryCommand(int limit)
                 $"{change.Revision}", change.Date is { } date ? Moment.Format(date) : "", PrintableText.FromText(change.User ?? ""),
                 change.Operation, change.Operation == "put" ? GoText.Size(change.Bytes) : "", PrintableText.FromBytes(change.Key),
             ])));
-        foreach (var gap in reader.Supersessions)
+        foreach (var span in blindSpans)
         {
-            context.WriteWarning($"{gap} for a time. Its changes may be missing here, and this cluster's own of that time were given up.");
+            var start = span.From > DateTimeOffset.MinValue ? Moment.Format(span.From) : "the archive's start";
+            var end = span.To < DateTimeOffset.MaxValue ? Moment.FormatNext(span.To) : "the archive's end";
+            context.WriteWarning($"From {start} to {end}, these may not be the primary's changes, because {span.Reason}.");
         }
 
         if (totalChanges > limit)

@@ -71,8 +71,8 @@ internal static class RestoreCommands
                 output.WriteLine($"clusterId: \"{id.ClusterId:x16}\"");
                 output.Write(pinnedPoint.Timeline is { } timeline ? $"timeline: \"{timeline:x8}\"\n" : "");
 
-                // A replica's time may lie in a lag, and would then be refused.
-                output.WriteLine(point.Revision is not null || replay.State.Store.Replica.IsReplica
+                // In a pair, the archive may not have witnessed that time.
+                output.WriteLine(point.Revision is not null || !replay.IsAlone
                     ? $"revision: \"{replay.State.Store.Revision}\""
                     : $"at: \"{replay.Date.UtcDateTime:yyyy-MM-dd'T'HH:mm:ss.fff'Z'}\"");
             });

@@ -25,7 +25,7 @@ public sealed class ClusterArchive(Archive archive, HistoryId id)
     private const string Markers = "marker/";
     private const string Labels = "labels/";
     private const string ClockJumps = "clock/";
-    private const string Superseded = "superseded/";
+    private const string Roles = "roles/";
 
     // Listings are sorted by last slot. Only segments of different uploaders overlap, so a short lookahead sorts them by first slot.
     private const int SegmentsAheadMax = 500;
@@ -113,11 +113,11 @@ public sealed class ClusterArchive(Archive archive, HistoryId id)
 
     public void WriteStep(ClockStep step) => archive.Write(PathOf(step), "clock step"u8);
 
-    public IEnumerable<SupersededTime> ListSuperseded() => List(Superseded, SupersededTime.Parse);
+    internal IEnumerable<RoleMark> ListRoles() => List(Roles, RoleMark.Parse);
 
-    internal string PathOf(SupersededTime time) => folder + Superseded + time;
+    internal string PathOf(RoleMark mark) => folder + Roles + mark;
 
-    internal void WriteSuperseded(SupersededTime time) => archive.Write(PathOf(time), "superseded"u8);
+    internal void WriteRole(RoleMark mark) => archive.Write(PathOf(mark), "role"u8);
 
     public SnapshotManifest ReadManifest(BaseName name) => Decode(PathOf(name), content =>
     {

@@ -1,5 +1,4 @@
 using Paxos.Consensus.Log;
-using Paxos.Store;
 
 namespace Paxos.Backup.Format;
 
@@ -69,22 +68,4 @@ public sealed record ClockStep(Slot Slot, DateTimeOffset Before, DateTimeOffset 
             : null;
 
     public override string ToString() => NameFields.Format(Slot, NameFields.Of(Before), NameFields.Of(Expected), NameFields.Of(After));
-}
-
-/// <summary>Records a time in which another cluster was the primary, while this one's log says that it was.</summary>
-public sealed record SupersededTime(DateTimeOffset From, DateTimeOffset To, ulong ClusterId)
-{
-    public string Sentence => $"From {From.UtcDateTime:yyyy-MM-dd'T'HH:mm:ss.fff'Z'}, cluster {ClusterId:x16} was the primary";
-
-    public static SupersededTime? Of(Supersession? it) =>
-        it is not null && (NameFields.ToDate((ulong)it.From), NameFields.ToDate((ulong)it.To)) is ({ } from, { } to)
-            ? new(from, to, it.ClusterId)
-            : null;
-
-    public static SupersededTime? Parse(string name) => NameFields.Parse(name) is [var first, var second, var id]
-        && (NameFields.ToDate(first), NameFields.ToDate(second)) is ({ } from, { } to)
-            ? NameFields.IfNamed(new SupersededTime(from, to, id), name)
-            : null;
-
-    public override string ToString() => NameFields.Format(new Slot(NameFields.Of(From)), NameFields.Of(To), ClusterId);
 }

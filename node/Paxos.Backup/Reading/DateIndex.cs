@@ -64,6 +64,26 @@ internal sealed class DateIndex
         runs.AddRange(isAhead ? [] : [new MonotonicRun(begin, null, begin?.After ?? oldest.Date, lastWrite)]);
     }
 
+    /// <param name="history">It must have a base backup.</param>
+    public static DateIndex Of(History history, DateTimeOffset? now) =>
+        new(history.Archive.ListSteps(), history.Bases[0], history.End, history.LastWrite!.Value, now);
+
+    /// <summary>The times that a wrong clock has made ambiguous, or has left out.</summary>
+    public IEnumerable<BlindSpan> ListAmbiguous()
+    {
+        var tick = TimeSpan.FromTicks(1);
+        var limits = runs.SelectMany(it => new[] { it.From, it.To })
+            .Concat(wrongClockPeriods.SelectMany(it => new[] { it.Begin.Before, it.End.After })).Distinct().Order().ToList();
+
+        // The result of a lookup changes only at a limit.
+        return limits.Zip(limits.Skip(1)).Where(it => IsRefused(it.First + tick)).Select(it => new BlindSpan(
+            IsRefused(it.First) ? it.First - tick : it.First,
+            IsRefused(it.Second) ? it.Second + tick : it.Second,
+            "the cluster's clock was wrong"));
+
+        bool IsRefused(DateTimeOffset at) => Find(at, TimeSpan.Zero) is not { Ambiguity: null, Targets.Count: > 0 };
+    }
+
     /// <param name="beyondEnd">How long after its last write a history still covers a point in time.</param>
     public DateLookup Find(DateTimeOffset at, TimeSpan beyondEnd)
     {

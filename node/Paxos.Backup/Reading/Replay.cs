@@ -51,13 +51,19 @@ public sealed class Replay
     public LogGap? Gap { get; private set; }
 
     /// <summary>The time up to which the state has all writes. For a replica that is when it was last current with its source.</summary>
-    public DateTimeOffset CurrentAt => ReplicaRecovery.FindCurrentAt(State.Store.Replica) is { } at && at < Date ? at : Date;
+    public DateTimeOffset CurrentAt => RoleMark.FindCurrentAt(State.Store.Replica) is { } at && at < Date ? at : Date;
 
     /// <summary>Whether the state is that of a replica that was behind its source.</summary>
-    public bool IsLagging => Date - CurrentAt > ReplicaRecovery.LagMax;
+    public bool IsLagging => Date - CurrentAt > RoleMark.LagMax;
+
+    /// <summary>Whether the state is that of a primary without a partner, whose time no later entry can put in doubt.</summary>
+    public bool IsAlone => RoleMark.Of(State.AppliedTo, Date, State.Store.Replica, State.Store.Revision).Role == PairRole.Alone;
 
     /// <summary>The last state so far that was not a replica's incomplete copy; null if there was none.</summary>
     internal CompleteState? LastComplete { get; private set; }
+
+    /// <summary>Is called after each batch.</summary>
+    internal Action<Replay>? OnApplied { get; init; }
 
     /// <summary>Restores the state that a plan describes. A damaged base backup is skipped if an older one can be used.</summary>
     /// <param name="warn">Receives warnings about skipped backups and writes that may be missing.</param>
@@ -192,6 +198,7 @@ public sealed class Replay
             }
 
             TrackCompleteState();
+            OnApplied?.Invoke(this);
 
             // Frees the batch's decoded commands.
             batch.ForgetCommands();

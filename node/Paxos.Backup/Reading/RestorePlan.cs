@@ -44,10 +44,10 @@ public sealed record RestorePlan(RestorePoint Point, History History, IReadOnlyL
             : FindByPosition(lineage, point);
         if (plan is null)
         {
-            var windows = lineage.SelectMany(history => Chain.ListAll(history.Archive, [.. history.Tags], progress: null)).ToList();
-            throw new BackupException(
-                $"{archive.Url} has no state {point}. Choose a point in time {string.Join(", or ", windows.Select(Describe))}."
-                + string.Concat(windows.Where(chain => chain.Gap is not null).Select(chain => $" {chain.GapText}")));
+            var windows = lineage.SelectMany(history => RecoveryWindow.ListAll(history, now, WorkProgress.None)).ToList();
+            var advice = windows.Count > 0 ? $"a point in time {string.Join(", or ", windows.Select(Describe))}" : "a backup or a revision";
+            throw new BackupException($"{archive.Url} has no state {point}. Choose {advice}."
+                + string.Concat(windows.Select(it => it.Ending).Where(it => it.Length > 0).Distinct().Select(it => $" {it}")));
         }
 
         // After a fork, timelines reuse revisions for different writes, so a point on an ancestor must precede the fork. That limit does
@@ -61,13 +61,6 @@ public sealed record RestorePlan(RestorePoint Point, History History, IReadOnlyL
         };
     }
 
-    /// <summary>The recovery windows (chains of base backups and gapless log) of one cluster or of all, oldest first.</summary>
-    public static List<Chain> ListChains(Archive archive, ulong? clusterId, WorkProgress? progress = null) =>
-    [
-        .. archive.ListHistories().Where(id => (clusterId ?? id.ClusterId) == id.ClusterId)
-            .Select(archive.Of).SelectMany(history => Chain.ListAll(history, history.ListTags(), progress)).OrderBy(it => it.From),
-    ];
-
     public static BackupException NoBackup(Archive archive, ulong? clusterId) => new(
         clusterId is { } id && archive.ListClusters() is { Count: > 0 } others && !others.Contains(id)
             ? $"{archive.Url} has nothing of cluster {id:x16}, only of {string.Join(", ", others.Select(it => $"{it:x16}"))}. "
@@ -77,8 +70,8 @@ public sealed record RestorePlan(RestorePoint Point, History History, IReadOnlyL
     private static bool IsLaterWithoutBackup(History other, History chosen) =>
         other.Bases.Count == 0 && (other.Supersedes(chosen) || other.LastWrite > chosen.LastWrite);
 
-    private static string Describe(Chain chain) =>
-        $"{chain.Window} (cluster {chain.Archive.Id}, from revision {chain.Bases[0].Revision} on)";
+    private static string Describe(RecoveryWindow window) =>
+        $"{window} (cluster {window.Chain.Archive.Id}, from revision {window.Chain.Bases[0].Revision} on)";
 
     private static RestorePlan? FindByPosition(List<History> lineage, RestorePoint point)
     {
@@ -97,8 +90,7 @@ public sealed record RestorePlan(RestorePoint Point, History History, IReadOnlyL
         var plans = new List<RestorePlan>();
         foreach (var history in lineage.Where(history => history.Bases.Count > 0))
         {
-            var index = new DateIndex(history.Archive.ListSteps(), history.Bases[0], history.End, history.LastWrite!.Value, now);
-            var (targets, ambiguity) = index.Find(at, endTolerance);
+            var (targets, ambiguity) = DateIndex.Of(history, now).Find(at, endTolerance);
             if (targets.Where(target => target.FindBases(history.Bases).Count > 0).ToList() is [_, ..] reachable)
             {
                 plans.Add(new RestorePlan(point, history, reachable) { Ambiguity = ambiguity });

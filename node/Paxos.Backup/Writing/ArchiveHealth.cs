@@ -73,7 +73,7 @@ public sealed record ArchiveHealth(
         var timelineAge = TimeSpan.FromMilliseconds(position?.ClusterTime - record.Marker?.ClusterTime ?? 0);
         var (verification, verificationText) = EvaluateVerification(record, timelineAge, now);
         var verdict = progress.IsKnown && position is not null ? UpdateVerdict(record, position) : null;
-        var sourceTime = position is null ? null : ReplicaRecovery.FindCurrentAt(position.Replica);
+        var sourceTime = position is null ? null : RoleMark.FindCurrentAt(position.Replica);
         var restorableTo = sourceTime < record.Tail.Date ? sourceTime.Value : record.Tail.Date;
         var (condition, sentence) = FindProblem(progress, verdict, lag.SinceApplied, options) switch
         {
@@ -86,7 +86,7 @@ public sealed record ArchiveHealth(
             _ when record.Tail.Base is { } newest && verdict?.IsRestorable != false => (
                 ArchiveCondition.Healthy,
                 $"The log is archived up to {Moment.Format(record.Tail.Date)}; the newest backup is {newest.Title}."
-                + (record.Tail.Date - restorableTo > ReplicaRecovery.LagMax ? $" {ReplicaRecovery.DescribeLag(restorableTo)}" : "")),
+                + (record.Tail.Date - restorableTo > RoleMark.LagMax ? $" {ReplicaRecovery.DescribeLag(restorableTo)}" : "")),
             _ when position.StoreBytes == 0 =>
                 (ArchiveCondition.Healthy, "Nothing was written to the store yet, so there is nothing to archive."),
             _ => (ArchiveCondition.Starting, DescribeMissingBase(progress)),

@@ -82,6 +82,9 @@ public sealed record LearnerPosition(string Name, ulong ClusterId, Slot AppliedT
     /// <summary>The cluster's relation to its source.</summary>
     public ReplicaState Replica { get; init; } = ReplicaState.Initial;
 
+    /// <summary>That relation at earlier slots, as far as this process has seen them.</summary>
+    public ReplicaTrail ReplicaTrail { get; init; } = ReplicaTrail.Empty;
+
     /// <summary>Reads a learner's position, and takes its new writes.</summary>
     /// <returns>Null while the learner has no configuration, is being restored, or has diverged from the other learners.</returns>
     public static LearnerPosition? Of(Learner learner, IReadOnlyList<string> learners, bool hasSeenOtherLearners, CommitDate now)
@@ -105,6 +108,7 @@ public sealed record LearnerPosition(string Name, ulong ClusterId, Slot AppliedT
             IsAlone = !hasSeenOtherLearners && cluster.Acceptors.Count == 1,
             RestoredFrom = learner.ArchiveFeed.RestoredFrom,
             Replica = learner.AppliedReplica,
+            ReplicaTrail = learner.ArchiveFeed.ReplicaTrail,
         };
     }
 }

@@ -14,7 +14,6 @@ internal sealed class LogUpload(ArchiveContext context)
     // The segment that would continue this learner's run of segments with one key, and its last tag of a replica's copy.
     private (HistoryId History, Slot First, ulong KeyId) nextOfRun;
     private (HistoryId History, Slot Slot) taggedCopy;
-    private (HistoryId History, SupersededTime? Time) superseded;
 
     public enum Outcome
     {
@@ -118,7 +117,9 @@ internal sealed class LogUpload(ArchiveContext context)
             context.History.WriteStep(jump);
         }
 
-        WriteTags(context.History, name.First);
+        var startsRun = nextOfRun != (context.History.Id, name.First, context.Archive.Keys.FirstId);
+        RoleMarks.List(context.Position, context.Tail, batches, startsRun).ForEach(context.History.WriteRole);
+        WriteTags(context.History, name.First, startsRun);
         var bytes = context.History.WriteSegment(name, batches, context.Scratch);
         context.CheckMounted();
         context.CountUpload(bytes);
@@ -131,17 +132,11 @@ internal sealed class LogUpload(ArchiveContext context)
         }
     }
 
-    private void WriteTags(ClusterArchive history, Slot first)
+    private void WriteTags(ClusterArchive history, Slot first, bool startsRun)
     {
-        if (nextOfRun != (history.Id, first, history.Keys.FirstId))
+        if (startsRun)
         {
             history.WriteTag(first, TagKind.LogKey);
-        }
-
-        if (SupersededTime.Of(context.Position.Replica.Supersession) is { } time && superseded != (history.Id, time))
-        {
-            history.WriteSuperseded(time);
-            superseded = (history.Id, time);
         }
 
         if (!context.Position.Replica.Rules.IsRestorable

@@ -69,8 +69,16 @@ public sealed class Retention(Archiver archiver, Func<Archive> open, ArchiveOpti
             .Concat(history.ListPartPaths(slot => slot < oldestKept))
             .Concat(history.ListLabels().Where(label => label.Slot < oldestKept).Select(history.PathOf))
             .Concat(history.ListSteps().TakeWhile(step => step.Slot < oldestKept).SkipLast(clockJumpsKept).Select(history.PathOf))
-            .Concat(oldestKept == AfterAllSlots ? history.ListSuperseded().Select(history.PathOf) : []);
+            .Concat(ListRolesBefore(history, oldestKept));
         return paths.Concat(ListSegmentsTo(history, oldestKept)).Concat(ListTagsBefore(history, oldestKept));
+    }
+
+    // The marks since the last witness say what the cluster was at the oldest backup.
+    private static IEnumerable<string> ListRolesBefore(ClusterArchive history, Slot oldestKept)
+    {
+        var expired = history.ListRoles().TakeWhile(mark => mark.Slot < oldestKept).ToList();
+        var firstKept = oldestKept == AfterAllSlots ? oldestKept : expired.FindLast(mark => mark.IsWitness)?.Slot;
+        return expired.Where(mark => mark.Slot < firstKept).Select(history.PathOf);
     }
 
     // The last run of segments may reach into the log that is kept, so its tag stays while there is any.

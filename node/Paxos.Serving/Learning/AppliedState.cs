@@ -118,7 +118,7 @@ internal sealed class AppliedState(ProtocolOptions options)
         paused = null;
         IsPartlyApplied = false;
         AppliedTo = slot;
-        ArchiveFeed.ChangedAt = slot;
+        ArchiveFeed.SkipTo(slot, Machine.Store);
         Hash = restored.Manifest.ChainHash;
         recentBatches.Clear();
         recentBytes = 0;
@@ -179,6 +179,7 @@ internal sealed class AppliedState(ProtocolOptions options)
         batch.ForgetCommands();
         await Machine.ApplyInSteps(slot, batch, receiver);
         ArchiveFeed.Add(slot, batch);
+        ArchiveFeed.Track(slot, Machine.Store);
         batch.ForgetCommands();
         AppliedTo = slot;
         Hash = Hash.With(slot, batch);

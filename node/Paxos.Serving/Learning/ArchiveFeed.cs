@@ -1,4 +1,5 @@
 using Paxos.Consensus.Log;
+using Paxos.Store.Engine;
 
 namespace Paxos.Serving.Learning;
 
@@ -29,6 +30,9 @@ public sealed class ArchiveFeed
     /// <summary>The source from which this process restored the store; null if it has not restored.</summary>
     public Origin? RestoredFrom { get; internal set; }
 
+    /// <summary>The replica's states since the last snapshot was installed, or since the start.</summary>
+    public ReplicaTrail ReplicaTrail { get; private set; } = ReplicaTrail.Empty;
+
     /// <summary>The notes since the last call, in the order of the log.</summary>
     public IReadOnlyList<ArchiveNote> TakeNotes()
     {
@@ -46,6 +50,16 @@ public sealed class ArchiveFeed
         groups.Clear();
         return taken;
     }
+
+    /// <summary>Continues at a snapshot. The slots before it are unknown.</summary>
+    internal void SkipTo(Slot slot, KeyValueStore store)
+    {
+        ChangedAt = slot;
+        ReplicaTrail = ReplicaTrail.Empty.With(slot, store.Replica, store.Revision);
+    }
+
+    /// <param name="store">It has just applied that slot.</param>
+    internal void Track(Slot slot, KeyValueStore store) => ReplicaTrail = ReplicaTrail.With(slot, store.Replica, store.Revision);
 
     internal void Add(Slot slot, Batch batch)
     {

@@ -40,11 +40,11 @@ public sealed class ArchiveHealthTests : IDisposable
         Assert.Contains((false, VerificationState.Damaged), states);
         Assert.Equal((true, VerificationState.Good), states[^1]);
         Assert.Contains("found damage", archiver.EvaluateHealth().VerificationSentence, StringComparison.Ordinal);
-        Assert.True(RestorePlan.ListChains(objects.Open(), null)[^1].From > ScriptedLearner.Start.AddSeconds(45));
+        Assert.True(ScriptedLearner.ListChains(objects.Open())[^1].From > ScriptedLearner.Start.AddSeconds(45));
 
         damaged[^1] ^= 1;
         Assert.Empty(learner.Verify(objects.Open()).Damage);
-        Assert.Equal(ScriptedLearner.Start.AddSeconds(1), Assert.Single(RestorePlan.ListChains(objects.Open(), null)).From);
+        Assert.Equal(ScriptedLearner.Start.AddSeconds(1), Assert.Single(ScriptedLearner.ListChains(objects.Open())).From);
     }
 
     [Fact]

@@ -65,7 +65,7 @@ public sealed class ArchiverTests : IDisposable
                 {
                     archiver = own.NewArchiver(() => store.Open());
                     wasKilled = true;
-                    Assert.Empty(RestorePlan.ListChains(store.Open(), null).Count == 0 ? [] : own.Verify(store.Open()).Damage);
+                    Assert.Empty(ScriptedLearner.ListChains(store.Open()).Count == 0 ? [] : own.Verify(store.Open()).Damage);
                     own.Drain(archiver);
                 }
             }
@@ -75,7 +75,7 @@ public sealed class ArchiverTests : IDisposable
             var sent = store.Written.FindAll(name => name.Split('/')[1] is "log" or "bases" or "backups");
             Assert.Equal(sent.Distinct(), sent);
             Assert.Empty(own.Verify(store.Open()).Damage);
-            Assert.Null(Assert.Single(RestorePlan.ListChains(store.Open(), null)).Gap);
+            Assert.Null(Assert.Single(ScriptedLearner.ListChains(store.Open())).Gap);
             Assert.Equal(own.Store.Revision, Restore(store.Open()).State.Store.Revision);
             Assert.True(wasKilled || (fatal > 50 && store.Objects.Count < store.Written.Count), "the run is too short to delete anything");
         }
@@ -149,7 +149,7 @@ public sealed class ArchiverTests : IDisposable
 
         learner.Write(25, archiver);
 
-        var chains = RestorePlan.ListChains(objects.Open(), null);
+        var chains = ScriptedLearner.ListChains(objects.Open());
         Assert.Equal(isTrimmed ? (2, 1) : (1, 0), (chains.Count, archiver.Progress.GapCount));
         Assert.Empty(learner.Verify(objects.Open()).Damage);
         var within = Record.Exception(() => Restore(objects.Open(), new() { At = Start.AddSeconds(150) }));
@@ -203,7 +203,7 @@ public sealed class ArchiverTests : IDisposable
             learner.Wait(TimeSpan.FromHours(1));
             learner.Write(20, archiver);
             counts.Add(objects.Objects.Count);
-            var oldest = Assert.Single(RestorePlan.ListChains(objects.Open(), id)).From;
+            var oldest = Assert.Single(ScriptedLearner.ListChains(objects.Open(), id)).From;
             Assert.True(hour < 11 || oldest <= learner.Clock.GetUtcNow() - learner.Options.Keep);
         }
 
@@ -227,7 +227,7 @@ public sealed class ArchiverTests : IDisposable
         {
             learner.Wait(learner.Options.BaseInterval);
             learner.Write(2, archiver);
-            var oldest = Assert.Single(RestorePlan.ListChains(objects.Open(), learner.ClusterId)).From;
+            var oldest = Assert.Single(ScriptedLearner.ListChains(objects.Open(), learner.ClusterId)).From;
             Assert.InRange(learner.Clock.GetUtcNow() - oldest, TimeSpan.Zero, 1.25 * keep);
         }
     }
@@ -346,7 +346,7 @@ public sealed class ArchiverTests : IDisposable
     {
         var found = learner.Verify(objects.Open());
         Assert.Empty(found.Damage);
-        Assert.Null(Assert.Single(RestorePlan.ListChains(objects.Open(), learner.ClusterId)).Gap);
+        Assert.Null(Assert.Single(ScriptedLearner.ListChains(objects.Open(), learner.ClusterId)).Gap);
         return found;
     }
 }

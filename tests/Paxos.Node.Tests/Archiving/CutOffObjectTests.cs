@@ -66,7 +66,7 @@ public sealed class CutOffObjectTests : IDisposable
 
         Assert.Equal(RestoreOutcome.Damaged, new RestoreForecast().Judge(objects.Open(), new()).Outcome);
         learner.Write(25, archiver);
-        Assert.True(RestorePlan.ListChains(objects.Open(), null)[^1].From > ScriptedLearner.Start.AddSeconds(45));
+        Assert.True(ScriptedLearner.ListChains(objects.Open())[^1].From > ScriptedLearner.Start.AddSeconds(45));
     }
 
     [Theory]

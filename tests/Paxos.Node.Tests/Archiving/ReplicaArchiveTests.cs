@@ -38,7 +38,7 @@ public sealed class ReplicaArchiveTests : IDisposable
     {
         Lag(5);
         AssertVerdict(RestoreOutcome.IncompleteCopy);
-        Assert.Empty(RestorePlan.ListChains(objects.Open(), null));
+        Assert.Empty(ScriptedLearner.ListChains(objects.Open()));
         Assert.Throws<BackupException>(() => Restore(new()));
         Assert.Throws<BackupException>(() => learner.Verify(objects.Open()));
 
@@ -65,29 +65,30 @@ public sealed class ReplicaArchiveTests : IDisposable
         Assert.Equal(RestoreOutcome.EarlierCopy, learner.Verify(objects.Open()).Verdict!.Outcome);
         Assert.Equal(15, Restore(new()));
         Assert.Contains("revision 15", Assert.Single(warnings), StringComparison.Ordinal);
-        Assert.Equal(completeAt, Assert.Single(RestorePlan.ListChains(objects.Open(), null)).To);
+        Assert.Equal(completeAt.AddSeconds(-1), Assert.Single(ScriptedLearner.ListWindows(objects.Open())).To);
     }
 
     [Fact]
     public void A_new_copy_ends_with_a_backup_and_leaves_a_hole_in_the_window()
     {
         FinishCopy();
+        Follow(2);
         CopyAgain();
         var within = Now;
         FinishCopy();
 
         AssertVerdict(RestoreOutcome.Restorable);
-        Assert.Equal(2, RestorePlan.ListChains(objects.Open(), null).Count);
+        Assert.Equal(2, ScriptedLearner.ListWindows(objects.Open()).Count);
         Assert.Equal(100, Restore(new() { Revision = 100 }));
-        var refusal = Assert.Throws<ReplicaLagException>(() => Restore(new() { At = within }));
-        Assert.Equal((10, 100), (refusal.Before.Revision, refusal.After!.Value.Revision));
+        var refusal = Assert.Throws<UnwitnessedTimeException>(() => Restore(new() { At = within }));
+        Assert.Equal((11, 100), (Restore(new() { At = refusal.Span.From }), Restore(new() { At = refusal.Span.To })));
     }
 
     [Theory]
     [InlineData(1)]
     [InlineData(10)]
     [InlineData(20)]
-    public void A_time_within_a_lag_is_refused_with_the_states_around_it(int second)
+    public void A_time_within_a_lag_is_refused_with_the_times_around_it(int second)
     {
         FinishCopy();
         Follow(5);
@@ -95,12 +96,11 @@ public sealed class ReplicaArchiveTests : IDisposable
         Lag(20);
         Follow(5);
 
-        var refusal = Assert.Throws<ReplicaLagException>(() => Restore(new() { At = cutAt.AddSeconds(second) }));
+        var refusal = Assert.Throws<UnwitnessedTimeException>(() => Restore(new() { At = cutAt.AddSeconds(second) }));
 
-        Assert.Equal((cutAt.AddSeconds(-0.5), 15), (refusal.Before.At, refusal.Before.Revision));
-        Assert.Equal((cutAt.AddSeconds(21), 16), (refusal.After!.Value.At, refusal.After.Value.Revision));
-        Assert.Equal(14, Restore(new() { At = refusal.Before.At }));
-        Assert.Equal(16, Restore(new() { At = refusal.After.Value.At }));
+        Assert.Equal((cutAt.AddSeconds(-0.5), cutAt.AddSeconds(21)), (refusal.Span.From, refusal.Span.To));
+        Assert.Equal(14, Restore(new() { At = refusal.Span.From }));
+        Assert.Equal(16, Restore(new() { At = refusal.Span.To }));
         Assert.Empty(warnings);
     }
 
@@ -125,11 +125,11 @@ public sealed class ReplicaArchiveTests : IDisposable
         Assert.Equal(currentAt, archiver.EvaluateHealth().RestorableTo);
         Assert.Equal(10, Restore(new()));
         Assert.Contains(Moment.Format(currentAt), Assert.Single(warnings), StringComparison.Ordinal);
-        Assert.Null(Assert.Throws<ReplicaLagException>(() => Restore(within)).After);
+        Assert.Equal(DateTimeOffset.MaxValue, Assert.Throws<UnwitnessedTimeException>(() => Restore(within)).Span.To);
 
         learner.Do(1_000, new ForcePromotion(1_000));
         learner.Write(1, archiver);
-        Assert.Throws<ReplicaLagException>(() => Restore(within));
+        Assert.Throws<UnwitnessedTimeException>(() => Restore(within));
         Assert.Equal(1_001, Restore(new() { At = Now }));
     }
 
@@ -146,7 +146,7 @@ public sealed class ReplicaArchiveTests : IDisposable
 
         Assert.Equal((12, 50, 52), (Restore(new() { Revision = 12 }), Restore(new() { Revision = 50 }), Restore(new())));
         Assert.Contains("50", Assert.ThrowsAny<BackupException>(() => Restore(new() { Revision = 30 })).Message, StringComparison.Ordinal);
-        Assert.Throws<ReplicaLagException>(() => Restore(new() { At = within }));
+        Assert.Throws<UnwitnessedTimeException>(() => Restore(new() { At = within }));
     }
 
     [Fact]

@@ -4,6 +4,7 @@ using Paxos.Backup.Reading;
 using Paxos.Backup.Writing;
 using Paxos.Consensus.Log;
 using Paxos.Primitives;
+using Paxos.Primitives.Encoding;
 using Paxos.Serving;
 using Paxos.Serving.Learning;
 using Paxos.Serving.Sessions;
@@ -69,6 +70,13 @@ internal sealed class ScriptedLearner : ILearnerDisk
     public static Replay Restore(Archive archive, RestorePoint? point = null, List<string>? warnings = null) =>
         Replay.Run(RestorePlan.Make(archive, point ?? new()), WorkProgress.None, (warnings ?? []).Add);
 
+    /// <summary>Those of all histories, oldest first.</summary>
+    public static List<Chain> ListChains(Archive archive, ulong? clusterId = null) =>
+        [.. new HistoryCatalog(archive, clusterId).All.SelectMany(history => Chain.ListAll(history.Archive)).OrderBy(it => it.From)];
+
+    public static List<RecoveryWindow> ListWindows(Archive archive) =>
+        [.. new HistoryCatalog(archive).All.SelectMany(history => RecoveryWindow.ListAll(history, now: null, WorkProgress.None))];
+
     /// <summary>Lets an archiver and its retention do all that is due.</summary>
     public void Drain(Archiver archiver)
     {
@@ -102,6 +110,7 @@ internal sealed class ScriptedLearner : ILearnerDisk
             Learners = [.. processes.Values.Select(process => process.Name)],
             IsAlone = IsAlone,
             Replica = Store.Replica,
+            ReplicaTrail = feed.ReplicaTrail,
             RestoredFrom = RestoredFrom,
         };
         archiver.Tick(position, feed.TakeNotes()).ToList().ForEach(note => Apply([note]));
@@ -114,7 +123,9 @@ internal sealed class ScriptedLearner : ILearnerDisk
     {
         var host = new ArchiverHost(this, url, open, Clock, new Prng(random.NextBits()), Warnings.Add);
         var archiver = new Archiver(host with { RestorePoint = RestoreSetting, ReadRestoreKeys = ReadRestoreKeys }, Options);
-        processes.Add(archiver, (name, new ArchiveFeed { ChangedAt = AppliedTo }, new Retention(archiver, open, Options, Clock)));
+        var feed = new ArchiveFeed();
+        feed.SkipTo(AppliedTo, Store);
+        processes.Add(archiver, (name, feed, new Retention(archiver, open, Options, Clock)));
         return archiver;
     }
 
@@ -124,6 +135,8 @@ internal sealed class ScriptedLearner : ILearnerDisk
         Clock.Advance(time);
         clusterTime += (long)time.TotalMilliseconds;
     }
+
+    public void RaiseVersion(ClusterVersion version) => Apply([new RaiseClusterVersion(version)]);
 
     /// <summary>Time passes, and one batch is applied. Returns its cluster time.</summary>
     public long Do(long milliseconds, params Operation[] operations)
@@ -187,7 +200,11 @@ internal sealed class ScriptedLearner : ILearnerDisk
         log.Add(Batch.Of(clusterTime, LogsDates ? [date, .. commands] : commands));
         machine.Apply(AppliedTo, log[^1]);
         hash = hash.With(AppliedTo, log[^1]);
-        processes.Values.ToList().ForEach(process => process.Feed.Add(AppliedTo, log[^1]));
+        foreach (var (_, feed, _) in processes.Values)
+        {
+            feed.Add(AppliedTo, log[^1]);
+            feed.Track(AppliedTo, Store);
+        }
     }
 
     private sealed record MadeSnapshot(SnapshotManifest Manifest, List<SnapshotChunk> Chunks) : IOpenSnapshot

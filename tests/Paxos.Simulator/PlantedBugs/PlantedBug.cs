@@ -336,5 +336,6 @@ internal enum PlantedBug
     ForgetKeepsTerm,
     JumpIgnoresClock,
     ArchiveIgnoresSuccessor,
+    ForcedWaitIsWitnessed,
     ResyncNeedsNoProof,
 }

@@ -69,6 +69,7 @@ internal sealed class FailoverProcedures(Fleet fleet, Habits habits, ReplicaProc
         }
 
         fleet.Pass(0, 3);
+        var (written, writtenAt) = (standby.Newest, fleet.Deployment.Now);
         fleet.Stop(standby, isGraceful: habits.Chance(0.5));
         fleet.PrimarySite = old.Site;
         old.IsReplaced = false;
@@ -90,6 +91,7 @@ internal sealed class FailoverProcedures(Fleet fleet, Habits habits, ReplicaProc
         }
 
         AwaitSuperseded(standby);
+        CheckArchive(old, written, writtenAt);
     }
 
     private void FailBack()
@@ -165,17 +167,10 @@ internal sealed class FailoverProcedures(Fleet fleet, Habits habits, ReplicaProc
 
     private void CheckArchive(KnownCluster old, Write? written, DateTimeOffset at)
     {
-        if (old is not { IsLost: false, Manifest.Archive: { } archive })
+        if (old is { IsLost: false, Manifest.Archive: not null })
         {
-            return;
-        }
-
-        fleet.Pass(Times.RecoveryPoint);
-        var source = new RestoreSource(archive, At: at, ClusterId: old.Id);
-        if (fleet.Deployment.TryRestore(source, old.Manifest.Keys) is { Keys: { } keys, IsBeyondEnd: false }
-            && !Write.Includes(fleet.Writes.Identify(keys, "recovery", $"the archive of {old.Site}"), written))
-        {
-            throw new ViolationException("recovery", $"the archive of {old} gives a state without {written} for a time after it");
+            fleet.Pass(Times.RecoveryPoint);
+            fleet.Recovery.CheckTimeOfOther(old, written, at);
         }
     }
 

@@ -51,6 +51,17 @@ internal sealed class RecoveryChecker(IDeployment deployment, WriteChecker write
         }
     }
 
+    /// <summary>A time at which the other cluster of the pair was the primary must be refused, or have that cluster's write.</summary>
+    public void CheckTimeOfOther(KnownCluster cluster, Write? written, DateTimeOffset at)
+    {
+        var source = new RestoreSource(cluster.Manifest.Archive!, At: at, ClusterId: cluster.Id);
+        if (deployment.TryRestore(source, cluster.Manifest.Keys).Keys is { } keys
+            && !Write.Includes(writes.Identify(keys, Name, $"the archive of {cluster.Site}"), written))
+        {
+            throw new ViolationException(Name, $"the archive of {cluster} gives a state without {written} for a time after it");
+        }
+    }
+
     private Write? Restore(KnownCluster cluster, string archive, string claim)
     {
         var run = deployment.TryRestore(new RestoreSource(archive), cluster.Manifest.Keys);
