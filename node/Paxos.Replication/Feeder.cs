@@ -66,7 +66,8 @@ public sealed class Feeder
     /// <summary>What a waiting cluster waits for; null in other modes.</summary>
     public StartDecision? Start => Mode == ClusterMode.Waiting ? election.Start.Decision : null;
 
-    public IReadOnlyList<ReplicaAdvice> Advice => ReplicaHealth.Advise(Health.Condition, Mode, Start, context.IsPaired);
+    public IReadOnlyList<ReplicaAdvice> Advice =>
+        context.State.IsRetired ? [ReplicaAdvice.UndoRetirement] : ReplicaHealth.Advise(Health.Condition, Mode, Start, context.IsPaired);
 
     /// <summary>Why the node must refuse every caller unless the store has authentication enabled; null if it need not.</summary>
     public string? Closure => context switch
@@ -125,6 +126,9 @@ public sealed class Feeder
 
     public ReplicaPlan PlanNewCopy(ReplicaResult known, ProbeSource probe) =>
         ReplicaPlans.Reinitialize(known, probe, context.Options.ClusterName);
+
+    public ReplicaPlan PlanEndOfRetirement(ReplicaResult known, IReadOnlyList<string> urls, IReadOnlyList<string> running) =>
+        RetirementPlans.Undo(known, urls, running, context.Date);
 
     public ReplicaPlan PlanResync(ProbeSource probe) => ResyncRules.Plan(context, probe);
 

@@ -19,7 +19,7 @@ internal static class PairRules
     public static ReplicaOperation? Decide(SourceProbe primary, SourceProbe other, long date)
     {
         var state = primary.Replica;
-        if (primary.Kind != SourceKind.Paxos || state.IsReplica)
+        if (primary.Kind != SourceKind.Paxos || state.IsReplica || state.IsRetired)
         {
             return null;
         }
@@ -57,6 +57,7 @@ internal static class PairRules
         { IsReplica: true } it when it.SourceId != standby.ClusterId =>
             $"{source.Urls} is itself a replica, and only a primary can have a standby: set replica-of to the primary",
         { IsReplica: true } => null,
+        { IsRetired: true } => $"{source.Urls} was retired for etcd, and gets no more changes: set replica-of to that etcd",
         var it when !HoldsTerm(it) && (it.AwaitsPartner || (it.IsDetached && !NamesPartner(source))) =>
             $"{source.Urls} is no primary: see 'paxosctl replica status' there",
         { Partner: { } partner } when partner.ClusterId != standby.ClusterId && !TakesPlace(standby, partner) =>

@@ -36,7 +36,7 @@ internal sealed class PartnerWait(FeederContext context) : FeederRoutine(context
     // A start is logged also during a wait, which voids what the partner has said before it.
     private bool? FindChange() => Context.Known switch
     {
-        null or { IsBlank: true } or { State.IsReplica: true } => null,
+        null or { IsBlank: true } or { State.IsReplica: true } or { State.IsRetired: true } => null,
         _ when Context.IsPaired && !Context.HasAskedPartner => true,
         { State.AwaitsPartner: false } own => Context.HasSetting && PairRules.MustYield(own, Context.Reached) ? true : null,
         _ => (Context.IsPaired ? IsTimeUp() : !Context.HasSetting) ? false : null,

@@ -14,6 +14,11 @@ internal static class PrimaryHealth
 
     public static ReplicaHealth Of(FeederContext context) => context switch
     {
+        { State.IsRetired: true } => new(
+            ReplicaCondition.Superseded,
+            $"this cluster was retired for etcd at revision {context.Revision}, so it serves only serializable reads. Start etcd from the "
+            + "file of 'paxosctl replica retire FILE', point the applications at it, and remove this cluster. To go on here instead, stop "
+            + $"etcd, and run {RetirementPlans.UndoCommand}"),
         { Mode: ClusterMode.AwaitingPartner } => new(
             ReplicaCondition.AwaitingPartner, context.IsPaired ? DescribeWait(context) : DescribeYielding(context)),
         _ when context.Reached.FirstOrDefault(PairRules.IsWriting) is { } rival => new(

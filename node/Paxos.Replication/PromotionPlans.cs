@@ -39,6 +39,11 @@ public static class PromotionPlans
             return state.History.Last?.Kind is null or PromotionKind.Start && state.SourceId == 0 ? ReplicaPlans.NotReplica : new(null);
         }
 
+        if (state.IsRetired)
+        {
+            return RetirementPlans.Refusal;
+        }
+
         if (!state.Rules.IsRestorable)
         {
             return new(null, "the copy is incomplete, so not even --force promotes it: wait for it, or restore from a backup");

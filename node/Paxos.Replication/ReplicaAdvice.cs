@@ -29,4 +29,7 @@ public enum ReplicaAdvice
 
     /// <summary>Only if the primary's partner is gone for good: run <c>replica forget</c> at the primary.</summary>
     Forget,
+
+    /// <summary>Only if etcd is not to replace this cluster after all.</summary>
+    UndoRetirement,
 }

@@ -49,6 +49,7 @@ public static class ReplicaPlans
     /// <summary>Plans to undo a fence.</summary>
     public static ReplicaPlan Unfence(ReplicaState state) => state switch
     {
+        { IsRetired: true } => RetirementPlans.Refusal,
         { IsReplica: false } => NotReplica,
         { Stage: ReplicaStage.Checking } or { HoldsFence: true } => new(new RequestUnfence()),
         { Report.AwaitsPromotion: true } => new(null, $"this cluster is the one that is fenced: run the command at {state.Source}"),
@@ -66,6 +67,7 @@ public static class ReplicaPlans
         var own = SourceProbe.Of(probe.Target.OwnId, urls: "", known) with { Name = ownName, IsNew = true };
         return known.State switch
         {
+            { IsRetired: true } => RetirementPlans.Refusal,
             { Rules.AcceptsWrites: true } => NotReplica,
             { AwaitsPartner: true } when !PairRules.NamesPartner(own) => NeedsUpgrade,
             { HoldsFence: true } => new(null, "the source is fenced: run 'paxosctl replica fence --undo' first"),
@@ -91,6 +93,7 @@ public static class ReplicaPlans
     /// <param name="probe">A probe that has just ended.</param>
     public static ReplicaPlan Fence(ReplicaResult known, ReplicaHealth health, ProbeSource probe, RequestFence ask) => known.State switch
     {
+        { IsRetired: true } => RetirementPlans.Refusal,
         { IsReplica: false, SourceId: not 0 } when ask.Options.Promotes => Done,
         { Stage: ReplicaStage.Checking } or { HoldsFence: true } when known.State.FenceOptions.Promotes != ask.Options.Promotes => new(
             null,

@@ -24,6 +24,7 @@ public readonly record struct ModeRules(bool AcceptsWrites, bool ServesReads, Us
     /// <summary>The mode of a store that has started.</summary>
     public static ClusterMode ModeOf(ReplicaState state) => state.Stage switch
     {
+        ReplicaStage.Primary when state.IsRetired => ClusterMode.Superseded,
         ReplicaStage.Primary => state.AwaitsPartner ? ClusterMode.AwaitingPartner : ClusterMode.Primary,
         ReplicaStage.Copying or ReplicaStage.Replaying => ClusterMode.Copying,
         ReplicaStage.Streaming or ReplicaStage.Checking when state.IsDemotedByFailover => ClusterMode.Superseded,

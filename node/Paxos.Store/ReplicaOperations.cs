@@ -93,6 +93,13 @@ public sealed record RecordStandby(Promotion Term, KnownStandby Standby) : Repli
 /// <summary>At a primary: begins or ends the mode AwaitingPartner, unless the state has changed since the plan.</summary>
 public sealed record SetPartnerWait(long Sequence, bool Waits) : ReplicaOperation;
 
+/// <summary>At a primary without a partner: see <see cref="ReplicaState.IsRetired"/>. It is void if the state has changed since.</summary>
+public sealed record RetireStore(long Sequence) : ReplicaOperation;
+
+/// <summary>At a retired cluster: jumps to a revision, compacts there, and accepts writes again.</summary>
+/// <param name="Date">Unix time in milliseconds.</param>
+public sealed record EndRetirement(long Sequence, long Revision, long Date) : ReplicaOperation;
+
 /// <summary>At the source: undoes the demotion of this term, or prevents it if it has not arrived yet.</summary>
 public sealed record ResumeSource(ulong SuccessorId, long Term) : ReplicaOperation;
 

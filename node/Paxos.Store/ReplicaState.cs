@@ -103,6 +103,9 @@ public sealed record ReplicaState
     /// <summary>At a superseded cluster: the revisions above this one exist only here. Null if that is not known.</summary>
     public long? SharedRevision { get; init; }
 
+    /// <summary>Whether the owner has made this primary stop, so that an etcd can start from its last state.</summary>
+    public bool IsRetired { get; init; }
+
     /// <summary>How often the store has gone back to its first revision. Each time, all watches end.</summary>
     public long Rewinds { get; init; }
 

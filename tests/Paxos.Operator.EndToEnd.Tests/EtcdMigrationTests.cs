@@ -9,6 +9,9 @@ namespace Paxos.Operator.EndToEnd.Tests;
 
 public sealed class EtcdMigrationTests(ITestOutputHelper output) : RealHostsTests
 {
+    // Longer than the usual pause, so that a holder relies on its lock in both stores.
+    private const int LeaseSeconds = 30;
+
     private const string Manifest = """
         apiVersion: v1
         kind: Service
@@ -54,24 +57,76 @@ public sealed class EtcdMigrationTests(ITestOutputHelper output) : RealHostsTest
         """;
 
     [LocalFact(isLong: true)]
-    public async Task The_steps_of_the_manual_replace_an_etcd_with_TLS_and_users_under_its_application()
+    public async Task The_steps_of_the_manual_replace_an_etcd_with_TLS_and_users_under_its_application_and_go_back()
     {
         var etcd = new TestCluster(Testbed, "etcd");
         var cluster = new TestCluster(Testbed, "orders");
         await StartEtcdAsync(etcd);
+
+        await MoveInAsync(etcd, cluster);
+        await GoBackAsync(etcd, cluster);
+        await UndoAsync(etcd, cluster);
+    }
+
+    private async Task MoveInAsync(TestCluster etcd, TestCluster cluster)
+    {
         await using var workload = await Workload.StartAsUserAsync(etcd, "move", "root", sharing: Sharing.Replica, isEtcd: true);
         await cluster.ApplyAsync(Versions, "layout: Combined", SwitchoverManual.Block("statefulSet"));
         await cluster.UntilReadyAsync();
         await cluster.UntilConditionAsync("ReplicaHealthy", "True", "Streaming");
 
-        var prelude = $$"""kubectl() { command kubectl -n {{cluster.Namespace}} "$@"; }""";
-        output.WriteLine(await Command.RunAsync(Repository.Root, "bash", ["-c", $"{prelude}\n{SwitchoverManual.Block("kubectl")}"]));
+        await RunBlockAsync("kubectl patch pxc");
 
         await workload.UntilWritingAsync();
         await cluster.UntilAsync("its users are reconciled", resource => (string?)resource["status"]!["phase"] == "Ready");
         Assert.Equal("secret", (await cluster.SecretAsync("orders-root"))["password"]);
         TestRun.AssertTookAtMost(TimeSpan.FromSeconds(10), workload.LongestGap, "the pause of writes");
         output.WriteLine(await workload.FinishAsync());
+        await cluster.PatchAsync("""{"replicaOf": null}""");
+        await etcd.KubectlAsync("delete", "statefulset", "etcd");
+        await cluster.UntilReadyAsync();
+    }
+
+    // etcd gets no history, so a watch may miss events, and the judge of histories cannot be used.
+    private async Task GoBackAsync(TestCluster etcd, TestCluster cluster)
+    {
+        await Hosts.AddEtcdctlImageAsync();
+        await using var workload = await Workload.StartAsUserAsync(etcd, "back", "root", sharing: Sharing.Replica, isEtcd: true);
+        await using var contenders = workload.StartContenders(LeaseSeconds);
+        await RunBlockAsync("back-to-etcd/etcd.yaml");
+        await contenders.UntilLockPassesAsync();
+
+        await RunBlockAsync("statefulset etcd --replicas 3");
+
+        await workload.UntilWritingAsync();
+        await contenders.UntilLockPassesAsync();
+        await RunBlockAsync("initContainers");
+        await contenders.UntilLockPassesAsync();
+        await contenders.FinishAsync();
+        output.WriteLine($"{contenders.Turns.Count} turns at the lock; writes stopped for {workload.LongestGap.TotalSeconds:0.0} s.");
+        Assert.Empty(contenders.Overlaps);
+        Assert.Empty(workload.Regressions);
+        Assert.Contains("retired for etcd", await cluster.UntilConditionAsync("Ready", "False", "NoPrimary"), StringComparison.Ordinal);
+    }
+
+    private async Task UndoAsync(TestCluster etcd, TestCluster cluster)
+    {
+        var secret = await etcd.SecretAsync("etcd-user-root");
+        (secret["host"], secret["port"]) = ($"etcd.{etcd.Namespace}.svc", "2379");
+
+        await RunBlockAsync("delete statefulset etcd");
+        await cluster.EventuallyAsync("the Service leads to the retired store", async () =>
+            (await TryCallAsync(secret, "del", "absent")).Text.Contains("was retired", StringComparison.Ordinal));
+        await CallAsync(secret, "replica", "retire", "--undo", "--yes");
+
+        await UntilWritableAsync(cluster, secret);
+        await cluster.UntilReadyAsync();
+    }
+
+    private async Task RunBlockAsync(string words)
+    {
+        var prelude = $$"""kubectl() { command kubectl -n {{Testbed.Namespace}} "$@"; }""";
+        output.WriteLine(await Command.RunAsync(Repository.Root, "bash", ["-c", $"{prelude}\n{SwitchoverManual.Block(words)}"]));
     }
 
     private static async Task StartEtcdAsync(TestCluster etcd)
@@ -85,7 +140,9 @@ public sealed class EtcdMigrationTests(ITestOutputHelper output) : RealHostsTest
         await etcd.GiveSecretAsync("etcd-tls", login[0], ("tls.crt", server.Certificate), ("tls.key", server.Key));
         await etcd.GiveSecretAsync("etcd-root", login);
         await etcd.GiveSecretAsync("etcd-user-root", [("endpoints", $"https://{host}:2379"), .. login]);
-        await RealHosts.AddImageAsync("etcd:3", EtcdPrograms.Server, "etcd");
+
+        // Debian's etcd has the commands of etcdutl in etcdctl.
+        await RealHosts.AddImageAsync("etcd:3", EtcdPrograms.Server, "etcd", $"etcdutl={EtcdPrograms.Client}");
         await etcd.ApplyAsync(Manifest);
         await etcd.KubectlAsync("rollout", "status", "statefulset/etcd");
         var trust = Path.Combine(RealHosts.Folder, $"{etcd.Namespace}.crt");

@@ -24,6 +24,7 @@ internal static class ReplicaCommand
             CreateResync(binder),
             CreateReinit(binder),
             CreateForget(binder),
+            RetireCommand.Create(binder),
         };
 
     public static Option<bool> CreateYes() => new("--yes") { Description = "Makes the change; without it only the plan is shown." };

@@ -53,6 +53,12 @@ internal sealed class ReplicaConnection(CommandContext context)
     public Task<ReplicaInfo> ForgetAsync(ForgetRequest request, CancellationToken cancellationToken) =>
         ChangeAsync((client, options) => client.ForgetAsync(request, options), request.DryRun, cancellationToken);
 
+    public async Task<ReplicaInfo> RetireAsync(RetireRequest request, CancellationToken cancellationToken)
+    {
+        await ReadAsync(cancellationToken);
+        return await ChangeAsync((client, options) => client.RetireAsync(request, options), request.DryRun, cancellationToken);
+    }
+
     public async Task<ReplicaInfo> ReinitializeAsync(ReinitializeRequest request, CancellationToken cancellationToken)
     {
         // This chooses the endpoint. A stopped replica that serves nobody would fail the usual health check.

@@ -45,9 +45,13 @@ internal sealed class ReadBarrier(SharedFeeder feeder, SourceClient source, Etcd
 
     // A source that replicates a third cluster may lag behind that one.
     private static async Task<long> ReadRevisionAsync(SourceConnection connection, SourceIdentity target) =>
-        await connection.IdentifyAsync(target) is var probe && probe.Replica.IsReplica && probe.Replica.SourceId != target.OwnId
-            ? throw new InvalidDataException("it is itself a replica")
-            : probe.Revision;
+        await connection.IdentifyAsync(target) switch
+        {
+            { Replica: { IsReplica: true } it } when it.SourceId != target.OwnId =>
+                throw new InvalidDataException("it is itself a replica"),
+            { Replica.IsRetired: true } => throw new InvalidDataException("it was retired for etcd"),
+            var probe => probe.Revision,
+        };
 
     private async Task<string?> WaitAsync(long revision, long wanted, CancellationToken cancellationToken)
     {

@@ -46,6 +46,7 @@ internal static class ReplicaInfos
             ClusterId = ownId,
             Partner = state.Partner?.ToString() ?? "",
             PartnerClusterId = state.Partner?.ClusterId ?? 0,
+            Retired = state.IsRetired,
             Promotions = { state.History.Entries.Select(Describe) },
         };
     }

@@ -91,6 +91,22 @@ internal sealed class ReplicaService(
         return info;
     }
 
+    public override async Task<ReplicaInfo> Retire(RetireRequest request, ServerCallContext context)
+    {
+        var named = ReplicaRequests.JoinUrls(request.EtcdUrls);
+        var known = await ReadAsync(context);
+        if (!request.Undo)
+        {
+            return await CarryOutAsync(RetirementPlans.Retire(known, feeder.Use(it => it.Mode)), request.DryRun, context);
+        }
+
+        var urls = RetirementPlans.FindEtcdUrls(known.State, named);
+        var running = await EtcdPresence.FindRunningAsync(urls, await FindRunningUrlsAsync());
+        var info = await CarryOutAsync(feeder.Use(it => it.PlanEndOfRetirement(known, urls, running)), request.DryRun, context);
+        info.EtcdMembers.AddRange(urls);
+        return info;
+    }
+
     public override async Task<ReplicaInfo> Reinitialize(ReinitializeRequest request, ServerCallContext context)
     {
         var (known, caller) = await ReadForRepairAsync(context);
@@ -266,6 +282,13 @@ internal sealed class ReplicaService(
 
         var urls = (await members.DescribeAsync(store.Cluster.Members)).SelectMany(it => it.ClientURLs);
         return string.Join(',', urls.Where(ReplicaSettings.IsUrl).Take(ReplicaSettings.UrlsMax));
+    }
+
+    private async Task<IEnumerable<string>> FindRunningUrlsAsync()
+    {
+        var all = store.Cluster.Members;
+        var running = feeder.Use(it => it.Members).Where(it => it.IsRunning).Select(it => it.Name).ToList();
+        return (await members.DescribeAsync(all)).Where((_, index) => running.Contains(all[index].Name)).SelectMany(it => it.ClientURLs);
     }
 
     private ReplicaInfo Describe() => feeder.Use(it => ReplicaInfos.Describe(it, feeder.Options.Source, store.Cluster.Id));

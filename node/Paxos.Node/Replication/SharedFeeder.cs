@@ -93,7 +93,7 @@ internal sealed partial class SharedFeeder : IStatusContributor
             LogCondition(health.IsHealthy ? LogLevel.Information : LogLevel.Warning, health.Condition, health.Sentence);
         }
 
-        if (state is { IsReplica: false, Partner: null } && Options.Source.Length == 0)
+        if (state is { IsReplica: false, IsRetired: false, Partner: null } && Options.Source.Length == 0)
         {
             return status;
         }

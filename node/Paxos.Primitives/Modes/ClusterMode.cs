@@ -21,7 +21,7 @@ public enum ClusterMode
     /// <summary>The cluster accepts writes.</summary>
     Primary = 5,
 
-    /// <summary>A former primary that has seen its standby promoted in its absence. It keeps its data for salvage.</summary>
+    /// <summary>A former primary whose standby was promoted in its absence, or that was retired for etcd. It keeps its data.</summary>
     Superseded = 6,
 
     /// <summary>A primary that takes no writes, because another cluster may be the primary.</summary>

@@ -63,7 +63,7 @@ public enum ReplicaCondition
     /// <summary>A source is configured, but the store had data of its own, and accepts writes.</summary>
     Ignored = 19,
 
-    /// <summary>This cluster's standby was promoted in its absence, so it has stopped accepting writes.</summary>
+    /// <summary>This cluster's standby was promoted in its absence, or it was retired for etcd, so it accepts no writes.</summary>
     Superseded = 20,
 
     /// <summary>This primary accepts no writes, because another cluster may be the primary.</summary>

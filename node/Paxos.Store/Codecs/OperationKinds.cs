@@ -103,6 +103,8 @@ internal enum ReplicaOperationKind : byte
     SetPartnerWait = 19,
     SetPartner = 20,
     RaiseRevision = 21,
+    RetireStore = 22,
+    EndRetirement = 23,
 }
 
 /// <summary>The byte after <see cref="ReplicaOperationKind.FeederCommand"/>.</summary>

@@ -27,6 +27,7 @@ internal static class ReplicaFacts
     private const ulong Rewinds = 16;
     private const ulong Partner = 17;
     private const ulong SharedRevision = 18;
+    private const ulong Retired = 19;
 
     public static ByteWriter Facts(this ByteWriter writer, ReplicaState state) => writer
         .Facts(state.FenceOptions)
@@ -43,6 +44,7 @@ internal static class ReplicaFacts
         .Field(Rewinds, state.Rewinds > 0 ? state.Rewinds : null)
         .Facts(state.Partner)
         .Field(SharedRevision, state.SharedRevision)
+        .Field(Retired, state.IsRetired)
         .EndFields();
 
     public static ReplicaState With(this ReplicaState state, NumberedFields fields) => state with
@@ -60,6 +62,7 @@ internal static class ReplicaFacts
         Rewinds = fields.Number(Rewinds) ?? 0,
         Partner = ReadPartner(fields),
         SharedRevision = fields.Number(SharedRevision),
+        IsRetired = fields.Flag(Retired),
     };
 
     public static ByteWriter Facts(this ByteWriter writer, ReplicaOperation operation) => (operation switch

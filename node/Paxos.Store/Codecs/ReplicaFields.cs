@@ -103,6 +103,9 @@ public static class ReplicaFields
         SetPartner it => writer.Kind(ReplicaOperationKind.SetPartner).SignedVarint(it.Sequence),
         RaiseRevision it =>
             writer.Kind(ReplicaOperationKind.RaiseRevision).SignedVarint(it.Sequence).SignedVarint(it.Revision).SignedVarint(it.Date),
+        RetireStore it => writer.Kind(ReplicaOperationKind.RetireStore).SignedVarint(it.Sequence),
+        EndRetirement it =>
+            writer.Kind(ReplicaOperationKind.EndRetirement).SignedVarint(it.Sequence).SignedVarint(it.Revision).SignedVarint(it.Date),
         FeederCommand it => writer.Kind(ReplicaOperationKind.FeederCommand).FeederCommand(it).SignedVarint(it.Epoch),
         _ => throw new UnreachableException($"Unknown operation type: {operation.GetType().Name}."),
     };
@@ -129,8 +132,10 @@ public static class ReplicaFields
         ReplicaOperationKind.SetPartnerWait => new SetPartnerWait(reader.SignedVarint(), reader.Boolean()),
         ReplicaOperationKind.SetPartner => new SetPartner(reader.SignedVarint(), Partner: null),
         ReplicaOperationKind.RaiseRevision => new RaiseRevision(reader.SignedVarint(), reader.SignedVarint(), reader.SignedVarint()),
+        ReplicaOperationKind.RetireStore => new RetireStore(reader.SignedVarint()),
+        ReplicaOperationKind.EndRetirement => new EndRetirement(reader.SignedVarint(), reader.SignedVarint(), reader.SignedVarint()),
         ReplicaOperationKind.FeederCommand => reader.FeederCommand() with { Epoch = reader.SignedVarint() },
-        var kind => throw new UnsupportedFormatException($"The kind of a replica's operation must be 1 to 21. It is {kind:D}."),
+        var kind => throw new UnsupportedFormatException($"The kind of a replica's operation must be 1 to 23. It is {kind:D}."),
     };
 
     private static ByteWriter FixedFields(this ByteWriter writer, ReplicaState state)

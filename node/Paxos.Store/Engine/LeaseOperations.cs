@@ -98,9 +98,13 @@ internal sealed class LeaseOperations(KeyValueStore store, KeySpace keys, LeaseT
         return (new(store.Revision, query.Lease, secondsLeft, lease?.TimeToLiveSeconds ?? 0, copies), isWhole);
     }
 
-    // On a replica no lease runs out.
-    private long FindSecondsLeft(Lease lease, long time) =>
-        store.Replica.Rules.AcceptsWrites ? Math.Max(lease.EndsAt - time, 0) / 1_000 : lease.TimeToLiveSeconds;
+    // On a replica no lease runs out. A retired store promises no time, because the lease may end in etcd at any moment.
+    private long FindSecondsLeft(Lease lease, long time) => store.Replica switch
+    {
+        { Rules.AcceptsWrites: true } => Math.Max(lease.EndsAt - time, 0) / 1_000,
+        { IsRetired: true } => 0,
+        _ => lease.TimeToLiveSeconds,
+    };
 
     // The keys are deleted in the order of their bytes, all at one revision.
     private async Resumable<OperationResult> End(Lease lease)

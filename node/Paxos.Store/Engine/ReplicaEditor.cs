@@ -83,6 +83,10 @@ internal sealed class ReplicaEditor
 
     private async Resumable<ReplicaState?> RunAsPrimary(ReplicaOperation operation) => operation switch
     {
+        EndRetirement it when it.Sequence == State.Sequence && State.IsRetired && it.Revision > store.Revision => await Resume(it),
+        _ when State.IsRetired => null,
+        RetireStore it when it.Sequence == State.Sequence && NamesPartner && State is { Partner: null, AwaitsPartner: false } =>
+            State with { IsRetired = true },
         StartReplica it when store.IsBlank => Enter(ReplicaStage.Copying) with { Source = it.Source },
         DemoteSource { Supersession: { } ended } it when ended.EndedTerm == State.History.Last?.Term => Demote(it),
         DemoteSource { Supersession: null } it when it.Term > State.Term => Demote(it),
@@ -226,6 +230,19 @@ internal sealed class ReplicaEditor
         var entry = Begin(last with { Kind = PromotionKind.Failover, Date = command.Date }, command.Revision);
         keys.Advance(command.Revision);
         return State with { History = State.History.With(entry) };
+    }
+
+    // Nobody could renew a lease meanwhile. A store without a history gets none, because with one it would not yield to another primary.
+    private async Resumable<ReplicaState> Resume(EndRetirement command)
+    {
+        await leases.Restart(store.ClusterTime);
+        if (Raise(new(command.Sequence, command.Revision, command.Date)) is not { } next)
+        {
+            keys.Advance(command.Revision);
+            next = State;
+        }
+
+        return next with { IsRetired = false };
     }
 
     private Promotion Begin(Promotion term, long revision) => term with { PreviousRevision = store.Revision, FirstRevision = revision + 1 };

@@ -25,6 +25,11 @@ public static class ReplicaRules
         StoreError.ReplicaUnavailable,
         "this cluster serves only serializable reads, because its replica-of names another primary: see 'paxosctl replica status'");
 
+    // With this error, clients do not retry, and are asked to connect again, which leads them to where the address has moved.
+    private static readonly FailedResult Retired = new(
+        StoreError.ReadOnlyReplica,
+        "this cluster was retired, and serves only serializable reads: use the etcd that replaces it, or see 'paxosctl replica status'");
+
     private static readonly ReplicaState Awaiting = new() { AwaitsPartner = true };
 
     private static readonly FailedResult NotCaughtUp = new(StoreError.NeedsSourceRevision, "this replica may be behind its source");
@@ -36,6 +41,11 @@ public static class ReplicaRules
         if (state.Rules.AcceptsWrites || !state.Rules.ServesReads || !ReadsKeys(Caller.Unwrap(read).Inner))
         {
             return null;
+        }
+
+        if (state.IsRetired)
+        {
+            return Retired;
         }
 
         if (state.AwaitsPartner)
@@ -63,6 +73,11 @@ public static class ReplicaRules
         if (OperationRules.IsReadOnly(operation) || operation is ViewOperation or TimeToLiveOperation)
         {
             return state.Rules.ServesReads ? null : Incomplete;
+        }
+
+        if (state.IsRetired)
+        {
+            return Retired;
         }
 
         var source = state is { Source: "", Supersession: not null } ? $"cluster {state.SourceId:x16}" : state.Source;
@@ -100,6 +115,7 @@ public static class ReplicaRules
     {
         SetPartner it => it.Partner is null or { Name.Length: <= Partner.NameLengthMax, ClusterId: not 0 },
         RaiseRevision it => it is { Revision: <= StoreLimits.RevisionMax, Date: >= 0 and <= StoreLimits.RevisionMax },
+        EndRetirement it => it is { Revision: <= StoreLimits.RevisionMax, Date: >= 0 and <= StoreLimits.RevisionMax },
         RecordStandby it => it.Standby.Url.Length <= UrlsLengthMax,
         ReadKeyDigest it => it.KeysMax > 0,
         ReadKeySummaries it => it.KeysMax > 0,

@@ -43,6 +43,26 @@ internal sealed class EtcdSite : Site
         await UntilSucceedsAsync("alarm list");
     }
 
+    /// <summary>Gives every member a new folder from a snapshot, and starts them.</summary>
+    public async Task RestoreAsync(string file)
+    {
+        await KillAsync();
+        foreach (var member in all)
+        {
+            if (Directory.Exists(member.DataFolder))
+            {
+                Directory.Delete(member.DataFolder, recursive: true);
+            }
+
+            await Command.RunAsync(
+                Folder,
+                EtcdPrograms.Client,
+                ["snapshot", "restore", file, $"--data-dir={member.DataFolder}", $"--name={member.Name}", .. member.MembershipFlags(all)]);
+        }
+
+        await StartAsync();
+    }
+
     /// <summary>Starts this site's only member as a learner of another site, whose names have another prefix.</summary>
     public async Task JoinAsLearnerAsync(EtcdSite voter)
     {

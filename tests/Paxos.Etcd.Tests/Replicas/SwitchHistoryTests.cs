@@ -114,7 +114,7 @@ public sealed class SwitchHistoryTests(ITestOutputHelper output)
         output.WriteLine($"{Audit.Describe(load)}; {CountCompactions()} compactions, {turns.Count} turns at the lock");
         output.WriteLine(string.Join('\n', load.Recorder.Failures));
         Assert.True(verdict.IsLinearizable, verdict.ToString());
-        Assert.DoesNotContain(turns.Zip(turns.Skip(1)), pair => pair.Second.From < pair.First.To);
+        Assert.Empty(contenders.Overlaps);
 
         int CountCompactions() => load.Recorder.Calls.Count(call => call.Result is CompactedResult);
 

@@ -1,5 +1,6 @@
 using Paxos.Administration.Security;
 using Paxos.Processes.Load;
+using Paxos.Store;
 
 namespace Paxos.Operator.EndToEnd.Tests.Clusters;
 
@@ -41,6 +42,19 @@ internal sealed class Workload(ClientLoad load, IRoute route) : IAsyncDisposable
 
     /// <summary>The calls that got an error or no response.</summary>
     public IEnumerable<string> Failures => load.Recorder.Failures.Select(failure => $"{failure}");
+
+    /// <summary>The acknowledged puts that did not get a higher revision than all that were acknowledged before they began.</summary>
+    public IEnumerable<WriteRecord> Regressions
+    {
+        get
+        {
+            var puts = load.Recorder.Calls.Where(call => call is { IsAnswered: true, Operation: PutOperation })
+                .Select(WriteRecord.FromCall).Where(put => put.IsAcknowledged).ToList();
+            return puts.Where(put => puts.Exists(earlier => earlier.AnsweredAt < put.IssuedAt && earlier.Revision >= put.Revision));
+        }
+    }
+
+    public LockContenders StartContenders(int leaseSeconds) => new(load, route, leaseSeconds);
 
     public Task UntilWritingAsync() => load.UntilAcknowledgedAsync(10, load.Now);
 

@@ -69,9 +69,12 @@ internal sealed class HostsTestbed(string folder, string program, bool isExclusi
         return team;
     }
 
-    /// <summary>Gives the hosts the sample application's image, with only its etcdctl.</summary>
-    public async Task AddEtcdctlImageAsync() =>
-        await RealHosts.AddImageAsync($"paxos-etcd:{Versions.First}", await Programs.PaxosctlAsync(), "etcdctl");
+    /// <summary>Gives the hosts the image of the samples' tools, with only its etcdctl and paxosctl.</summary>
+    public async Task AddEtcdctlImageAsync()
+    {
+        var program = await Programs.PaxosctlAsync();
+        await RealHosts.AddImageAsync($"paxos-etcd:{Versions.First}", program, "etcdctl", $"paxosctl={program}");
+    }
 
     /// <summary>Runs a command of <c>kubectl paxos</c> in the namespace; it may fail.</summary>
     public async Task<(int Code, string Text)> TryPluginAsync(params string[] arguments)

@@ -30,8 +30,9 @@ internal static class RealHosts
     /// <summary>Gives the hosts an image of a native program.</summary>
     /// <param name="tags">Names with tags, separated by commas. Kubelets would try to pull an image without a tag.</param>
     /// <param name="command">The program's name in the image.</param>
-    public static Task AddImageAsync(string tags, string path, string command) =>
-        OnceAsync(tags, () => RunAsync("image", tags, $"{command}={path}"));
+    /// <param name="others">Further programs, each as NAME=PATH.</param>
+    public static Task AddImageAsync(string tags, string path, string command, params string[] others) =>
+        OnceAsync(tags, () => RunAsync(["image", tags, $"{command}={path}", .. others]));
 
     /// <summary>Does a step for the first test that asks for it; the others wait for it.</summary>
     public static Task OnceAsync(string name, Func<Task> step) => Steps.GetOrAdd(name, _ => new Lazy<Task>(step)).Value;

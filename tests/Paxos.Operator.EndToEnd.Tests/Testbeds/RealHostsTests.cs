@@ -35,7 +35,7 @@ public abstract class RealHostsTests : IAsyncLifetime
     private protected Task UntilWritableAsync(TestCluster primary, Dictionary<string, string> secret) => primary.EventuallyAsync(
         $"{secret["host"]} accepts writes", async () => (await TryCallAsync(secret, "del", "absent")).Code == 0);
 
-    private async Task<(int Code, string Text)> TryCallAsync(Dictionary<string, string> secret, params string[] command)
+    private protected async Task<(int Code, string Text)> TryCallAsync(Dictionary<string, string> secret, params string[] command)
     {
         var authority = Path.Combine(RealHosts.Folder, Hosts.Namespace, "ca.crt");
         await File.WriteAllTextAsync(authority, secret["ca.crt"]);

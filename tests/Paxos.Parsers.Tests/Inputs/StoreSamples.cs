@@ -78,6 +78,7 @@ internal static class StoreSamples
             new ApplyDifference(1, 9) { Epoch = 2 },
         ],
         [Put("a"), new SetPartner(0, new("west", 2), new(PromotionKind.Start, 1, 1)), new RaiseRevision(1, 9, 1), new SetPartner(2, null)],
+        [Put("a"), new RetireStore(0), new EndRetirement(1, 9, 1)],
     ];
 
     /// <summary>Operations that come by every part of a state.</summary>

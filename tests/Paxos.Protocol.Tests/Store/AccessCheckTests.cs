@@ -63,6 +63,7 @@ public sealed class AccessCheckTests
         new StageDifference(0, []), new ApplyDifference(1, 9),
         new RecordStandby(new(PromotionKind.Start, 1, 1), new("", 2)),
         new SetPartnerWait(0, true), new CopyHistory(default), new SetPartner(0, new("west", 2)), new RaiseRevision(0, 9, 0),
+        new RetireStore(0), new EndRetirement(0, 9, 0),
         new CopyUsers(new(new(2, 0, default), [], []), "", "", IsLast: true, default),
     ];
 

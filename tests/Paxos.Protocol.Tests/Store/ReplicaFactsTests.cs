@@ -83,6 +83,7 @@ public sealed class ReplicaFactsTests
             Rewinds = 2,
             Partner = new("west", 2),
             SharedRevision = 0,
+            IsRetired = true,
         };
         ReplicaOperation[] commands =
         [
@@ -90,6 +91,7 @@ public sealed class ReplicaFactsTests
             new PromoteReplica(1) { Promotion = promotion }, new ForcePromotion(9) { Promotion = promotion },
             new CopyHistory(state.History), new SetPartner(7, state.Partner, promotion), new SetPartner(7, Partner: null),
             new RaiseRevision(7, 8, 9), new DemoteSource(1, "west", 2) { IsFailover = true, SharedRevision = 0 },
+            new RetireStore(7), new EndRetirement(7, 8, 9),
             new DemoteSource(1, "west", 2) { Supersession = supersession }, new ReinitializeReplica(1) { Rewinds = true },
         ];
 

@@ -54,7 +54,7 @@ internal static class CallRules
         ("paxos.v1.Backups", CallRule.RootWithoutQuorum, "GetArchive"),
         ("paxos.v1.Backups", CallRule.Root, "BackUp"),
         ("paxos.v1.Replica", CallRule.ByService, "GetStatus Exchange"),
-        ("paxos.v1.Replica", CallRule.Root, "Fence Switchover CheckSuccessor Promote Forget Reinitialize Resynchronize Compare"),
+        ("paxos.v1.Replica", CallRule.Root, "Fence Switchover CheckSuccessor Promote Forget Retire Reinitialize Resynchronize Compare"),
         ("paxos.v1.Usage", CallRule.ByStore, "ListKeys ListVersions ListLeasedKeys GetUsage GetTop ListQuotas"),
         ("paxos.v1.Usage", CallRule.Root, "SetQuota"),
         ("paxos.v1.Activity", CallRule.UserWithoutQuorum, "GetOverview"),

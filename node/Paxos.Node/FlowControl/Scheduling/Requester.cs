@@ -45,7 +45,7 @@ internal readonly record struct Requester(CallerConnection? Connection, string U
     {
         RenewLeaseOperation or RevokeLeaseOperation or StatisticsOperation or AuthorizeOperation or SecretsOperation =>
             RequestClass.Liveness,
-        ReadReplicaState or ReportProgress or ClaimFeeder or DemoteSource or ResumeSource => RequestClass.Liveness,
+        ReadReplicaState or ReportProgress or ClaimFeeder or DemoteSource or ResumeSource or RetireStore => RequestClass.Liveness,
         DeleteRangeOperation or CompactOperation or AlarmOperation => RequestClass.Cleanup,
 
         // Kubernetes deletes with a transaction whose failure branch reads the key.

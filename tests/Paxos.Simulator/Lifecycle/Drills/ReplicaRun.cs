@@ -193,7 +193,8 @@ internal sealed class ReplicaRun : ISeededRun
     private void CheckStandbyOfSuccessor(ClusterSite successor)
     {
         region.Feeders = region.Feeders with { EntryBytesMax = 2 * region.Feeders.EntryBytesMax };
-        admin.StartReplica("d", successor, nodes: 1);
+        var standby = admin.StartReplica("d", successor, nodes: 1);
         admin.Settle();
+        new RetirementDrill(region, judge, clients, successor, standby).Run();
     }
 }

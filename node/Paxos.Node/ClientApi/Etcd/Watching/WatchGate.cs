@@ -84,6 +84,7 @@ internal sealed class WatchGate(EtcdStore store) : IDisposable
 
     private static string? FindReason(ReplicaState state) => state switch
     {
+        { IsRetired: true } => "this cluster was retired for etcd",
         { Mode: ClusterMode.Superseded } => "this cluster is superseded",
         { Fault: { } fault } => $"this replica has stopped ({fault.Condition})",
         _ => null,

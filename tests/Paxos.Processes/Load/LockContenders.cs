@@ -1,32 +1,53 @@
 using System.Collections.Concurrent;
 using Paxos.Linearizability.Models;
-using Paxos.Processes.Load;
 using Paxos.Store;
 
-namespace Paxos.Etcd.Tests.Replicas;
+namespace Paxos.Processes.Load;
 
 /// <summary>Clients that take turns at a lock, which is a key with a lease. Their calls are part of a load's history.</summary>
 internal sealed class LockContenders : IAsyncDisposable
 {
-    private const int LeaseSeconds = 3;
     private const int RenewalsPerTurn = 5;
     private static readonly TimeSpan Pace = TimeSpan.FromMilliseconds(50);
 
     private readonly ClientLoad load;
     private readonly IRoute route;
+    private readonly int leaseSeconds;
     private readonly Task contending;
     private readonly ConcurrentQueue<(long From, long To)> turns = new();
     private volatile bool isEnding;
 
-    public LockContenders(ClientLoad load, IRoute route)
+    public LockContenders(ClientLoad load, IRoute route, int leaseSeconds = 3)
     {
         this.load = load;
         this.route = route;
+        this.leaseSeconds = leaseSeconds;
         contending = Task.WhenAll(Enumerable.Range(1, 3).Select(number => ContendAsync($"contender{number}")));
     }
 
     /// <summary>The periods in which a client could rely on holding the lock, in order.</summary>
     public IReadOnlyList<(long From, long To)> Turns => [.. turns.ToArray().Where(turn => turn.From < turn.To).Order()];
+
+    /// <summary>The turns that began while an earlier holder could still rely on the lock.</summary>
+    public IEnumerable<(long From, long To)> Overlaps
+    {
+        get
+        {
+            var all = Turns;
+            return all.Zip(all.Skip(1)).Where(pair => pair.Second.From < pair.First.To).Select(pair => pair.Second);
+        }
+    }
+
+    /// <summary>Waits until two more turns have ended.</summary>
+    public Task UntilLockPassesAsync()
+    {
+        var before = Turns.Count;
+        return Wait.UntilAsync(
+            "the lock passes on",
+            () => Turns.Count >= before + 2,
+            TimeLimits.Procedure,
+            evidence: () => Task.FromResult($"Failures: {string.Join(", ", load.Recorder.Failures)}"));
+    }
 
     public Task FinishAsync()
     {
@@ -41,7 +62,7 @@ internal sealed class LockContenders : IAsyncDisposable
         while (!isEnding)
         {
             var lease = Random.Shared.NextInt64(1, long.MaxValue);
-            if (await CallAsync(name, new GrantLeaseOperation(lease, LeaseSeconds)) is not { Result: LeaseResult } granted)
+            if (await CallAsync(name, new GrantLeaseOperation(lease, leaseSeconds)) is not { Result: LeaseResult } granted)
             {
                 continue;
             }
@@ -72,7 +93,7 @@ internal sealed class LockContenders : IAsyncDisposable
 
         return Math.Min(load.Recorder.Microseconds, SafeUntil());
 
-        long SafeUntil() => renewed.InvokedAt + (LeaseSeconds * 1_000_000);
+        long SafeUntil() => renewed.InvokedAt + (leaseSeconds * 1_000_000L);
     }
 
     private async Task<StoreCall> CallAsync(string name, Operation operation)
