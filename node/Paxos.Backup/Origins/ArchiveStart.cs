@@ -4,6 +4,7 @@ using Paxos.Backup.Storage;
 using Paxos.Consensus.Log;
 using Paxos.Consensus.Starting;
 using Paxos.Serving.Messages;
+using Paxos.Store;
 using Paxos.Store.Engine;
 
 namespace Paxos.Backup.Origins;
@@ -25,15 +26,11 @@ internal static class ArchiveStart
         var plan = RestorePlan.Make(archive, request.Decided is { } agreed ? RestorePoint.Of(agreed) : source.Point, now);
         var state = Replay.Run(plan, progress, warn, request.Spill).State;
         var store = state.Store;
-        var finding = store.Replica.IsReplica ? ArchiveFinding.Standby : ArchiveFinding.Primary;
+        var finding = store.Replica.IsReplica || store.Replica.IsRetired ? ArchiveFinding.Standby : ArchiveFinding.Primary;
         var decision = StartRule.Decide(new StartFacts(source.Setting, Archive: finding));
         if (request.Decided is null && decision != StartDecision.Restore)
         {
-            throw new StartWaitException(
-                decision,
-                $"The cluster in {archive.Url} was last a standby of {store.Replica.Source}, so restoring it could make a second primary. "
-                + "To be a standby again, set replica-of on all nodes (replicaOf in a PaxosCluster). If that primary is lost, remove "
-                + "begin-allow-empty (allowEmpty) to restore.");
+            throw new StartWaitException(decision, DescribeWait(archive, store.Replica));
         }
 
         if (store.Access.LacksRoot || (!store.Access.State.IsEnabled && state.AppliedTo < plan.History.End))
@@ -45,6 +42,13 @@ internal static class ArchiveStart
         var nextRevision = source.Bump == 0 ? store.Revision : source.JumpFrom(Math.Max(store.Revision, plan.HighestRevision), now);
         return (store, new Origin(plan.History.Id.ClusterId, state.AppliedTo, store.Revision, state.Hash.Value, nextRevision));
     }
+
+    private static string DescribeWait(Archive archive, ReplicaState last) => last.IsRetired
+        ? $"The cluster in {archive.Url} was retired for etcd, so restoring it could make a second primary. Remove this cluster. If that "
+            + "etcd is lost, remove begin-allow-empty (allowEmpty) to restore."
+        : $"The cluster in {archive.Url} was last a standby of {last.Source}, so restoring it could make a second primary. "
+            + "To be a standby again, set replica-of on all nodes (replicaOf in a PaxosCluster). If that primary is lost, remove "
+            + "begin-allow-empty (allowEmpty) to restore.";
 }
 
 /// <summary>The settings and the archives contradict each other, so the cluster waits for its owner.</summary>

@@ -37,7 +37,8 @@ public static class StartRule
         StartDecision.WaitBesideBackups or StartDecision.WaitAtUsedTarget =>
             "the disks are empty, and the archive has a state that the settings do not restore; make the archive the restore source, "
             + $"or run paxosctl backup abandon as the reason of {node} says",
-        StartDecision.WaitAsFormerStandby => $"the disks are empty, and the archive is a standby's; see the reason of {node}",
+        StartDecision.WaitAsFormerStandby =>
+            $"the disks are empty, and the archive is a standby's or a retired cluster's; see the reason of {node}",
         _ => $"the disks are empty, and the restore source or the archive cannot be used; see the reason of {node}",
     };
 }

@@ -57,7 +57,8 @@ public sealed class SwitchoverRule(ClusterView view, SwitchoverEvidence evidence
     {
         { Status: "Unknown" } => Follow(),
         _ when !IsRequested => new(Condition: null),
-        null or { Reason: Pending } when evidence.Replica is { State: NodeReplica.Detached or NodeReplica.AwaitingPartner } it =>
+        null or { Reason: Pending } when evidence.Replica is { } it
+            && (it.Retired || it.State is NodeReplica.Detached or NodeReplica.AwaitingPartner) =>
             Fail($"{Field} means a switchover, which needs a standby. {NodeReplica.ToSentence(it.Sentence)}"),
         null when !WasChanged => Say(NotAttempted, $"{Field} was set before this cluster had its copy, so nothing is switched. {Again}"),
         null or { Reason: Pending } => Begin(plan),

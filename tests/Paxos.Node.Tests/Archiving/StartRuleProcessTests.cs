@@ -66,6 +66,20 @@ public sealed class StartRuleProcessTests : IDisposable
     }
 
     [Fact]
+    public async Task A_retired_cluster_does_not_restore_itself_beside_its_etcd()
+    {
+        using var files = new ScratchFolder();
+        await File.WriteAllTextAsync(archive.Sub(".allow-empty"), "");
+        string[] settings = [$"restoreFrom: {archive.Path}", "beginAllowEmpty: true"];
+        await using var cluster = await ArchivingCluster.StartAsync(1, archive.Path, settings);
+        await PutAndBackUpAsync(cluster, "red");
+        await cluster.ControlAsync("replica", "retire", files.Sub("etcd.db"), "--yes");
+        await cluster.UntilArchivedAsync();
+
+        Assert.Contains("was retired for etcd", await LoseDisksAsync(cluster, "WaitAsFormerStandby"), StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task An_empty_store_waits_while_its_archive_cannot_be_listed()
     {
         await File.WriteAllTextAsync(archive.Sub("file"), "");

@@ -87,9 +87,10 @@ public sealed class SwitchoverTests
     [Theory]
     [InlineData("Detached")]
     [InlineData("AwaitingPartner")]
+    [InlineData("Superseded")]
     public void A_cluster_that_only_looks_like_a_primary_gets_no_Service(string state)
     {
-        replica = new() { Stage = Stage.Primary, State = state };
+        replica = new() { Stage = Stage.Primary, State = state, Retired = state == "Superseded" };
         Ask(true);
 
         Assert.Empty(Step());

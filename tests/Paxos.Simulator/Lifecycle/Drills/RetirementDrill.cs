@@ -13,6 +13,7 @@ internal sealed class RetirementDrill(Region region, ReplicaJudge judge, Replica
     public void Run()
     {
         judge.IsSuspended = true;
+        region.Note($"{primary.Name} is retired");
         Expect(RetirementPlans.Retire(Read(), ClusterMode.Primary).IsRefused, "a primary is retired beside its standby");
         standby.Stop(isGraceful: true);
         region.Agenda.Run(3_000);
