@@ -24,6 +24,9 @@ internal enum PairRole
     Waiting = 6,
     Exercise = 7,
     Superseded = 8,
+
+    /// <summary>Unlike a superseded cluster, it was certainly the primary until this entry.</summary>
+    Retired = 9,
 }
 
 /// <summary>
@@ -60,6 +63,7 @@ internal sealed record RoleMark(Slot Slot, PairRole Role, DateTimeOffset Date, D
         var currentAt = FindCurrentAt(state);
         var role = state.Mode switch
         {
+            _ when state.IsRetired => PairRole.Retired,
             _ when state.IsDetached => PairRole.Exercise,
             ClusterMode.Primary => HasHadPartner(state) ? PairRole.Primary : PairRole.Alone,
             ClusterMode.AwaitingPartner => PairRole.Waiting,
@@ -108,7 +112,7 @@ internal sealed record RoleMark(Slot Slot, PairRole Role, DateTimeOffset Date, D
     }
 
     public static RoleMark? Parse(string name) =>
-        NameFields.Parse(name) is [var slot, var role and <= (ulong)PairRole.Superseded, var at, var from, .. { Length: 4 } facts]
+        NameFields.Parse(name) is [var slot, var role and <= (ulong)PairRole.Retired, var at, var from, .. { Length: 4 } facts]
         && (NameFields.ToDate(at), NameFields.ToDate(from)) is ({ } date, { } since)
             ? NameFields.IfNamed(
                 new RoleMark(new(slot), (PairRole)role, date, since)

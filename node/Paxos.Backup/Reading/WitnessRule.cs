@@ -113,6 +113,7 @@ internal static class WitnessRule
     private static string Explain(RoleMark cause) => cause.Role switch
     {
         PairRole.Superseded => $"cluster {cause.SourceId:x16} may have been the primary, and has replaced this one",
+        PairRole.Retired => "the cluster was retired, and an etcd may have taken its place",
         PairRole.Exercise => "the cluster was promoted for an exercise, and was not the primary",
         PairRole.Waiting => "the cluster was down or waited, and did not hear whether its partner was promoted",
         PairRole.Copying => "the cluster was a replica that lagged, or whose copy was incomplete",

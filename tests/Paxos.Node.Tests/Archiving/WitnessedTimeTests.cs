@@ -50,6 +50,21 @@ public sealed class WitnessedTimeTests
     }
 
     [Fact]
+    public void A_retired_cluster_answers_up_to_its_fence_and_again_after_the_undo()
+    {
+        using var site = new ScriptedSite(ClusterVersion.Newest);
+        site.Write(5);
+        var lastAsPrimary = site.Now;
+        site.Do(new RetireStore(site.State.Sequence));
+        site.Idle(20);
+        site.Do(new EndRetirement(site.State.Sequence, site.Revision + 1_000, Date: 1));
+        var resumedAt = site.Now;
+        site.Write(3);
+
+        AssertBlind(site, lastAsPrimary, resumedAt, "was retired");
+    }
+
+    [Fact]
     public void Without_a_shared_revision_the_date_of_the_promotion_limits_a_primary_that_ran_on()
     {
         using var site = StartPrimary(version: 8);
