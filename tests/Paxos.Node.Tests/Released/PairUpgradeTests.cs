@@ -47,9 +47,7 @@ public sealed class PairUpgradeTests : IAsyncLifetime
     [LongFact]
     public async Task A_primary_without_the_setting_records_its_standby_and_then_waits_for_it()
     {
-        await UpgradeAsync(East, West);
-        await East.Cluster.UntilAsync(
-            "the standby is recorded", async () => (await East.RunAsync("replica status")).Contains("PARTNER", StringComparison.Ordinal));
+        await UpgradePairAsync();
 
         await West.Node.KillAsync();
         await UpgradeAsync(East);
@@ -115,9 +113,7 @@ public sealed class PairUpgradeTests : IAsyncLifetime
         await North.ReplicateAsync(isChain ? West : East);
         await North.Node.KillAsync();
 
-        await UpgradeAsync(East, West);
-        await East.Cluster.UntilAsync(
-            "the standby is recorded", async () => (await East.RunAsync("replica status")).Contains("PARTNER", StringComparison.Ordinal));
+        await UpgradePairAsync();
         await UpgradeAsync(North);
 
         await North.UntilStateAsync("SourceRefuses");
@@ -131,7 +127,11 @@ public sealed class PairUpgradeTests : IAsyncLifetime
     {
         foreach (var site in sites)
         {
-            await site.Node.KillAsync();
+            if (site.Node.IsRunning)
+            {
+                await site.Node.KillAsync();
+            }
+
             site.Node.Program = NodeUnderTest.Path;
             await site.StartAsync();
             await site.Cluster.UntilClusterVersionAsync("0.9");
@@ -151,6 +151,13 @@ public sealed class PairUpgradeTests : IAsyncLifetime
         await primary.RunAsync("put after upgrade");
         Assert.Equal("upgrade\n", await standby.RunAsync("get after --print-value-only"));
         Assert.Equal(await primary.DigestAsync(), await standby.DigestAsync());
+    }
+
+    private async Task UpgradePairAsync()
+    {
+        await UpgradeAsync(East, West);
+        await East.Cluster.UntilAsync(
+            "the standby is recorded", async () => (await East.RunAsync("replica status")).Contains("PARTNER", StringComparison.Ordinal));
     }
 
     // Today's paxosctl cannot ask for it. Force alone has meant an exercise beside a source that responds.

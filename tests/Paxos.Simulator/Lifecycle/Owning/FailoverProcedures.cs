@@ -85,7 +85,9 @@ internal sealed class FailoverProcedures(Fleet fleet, Habits habits, ReplicaProc
         standby.IsReplaced = true;
         standby.Successor = old;
         fleet.Start(standby.Site, Naming(standby, old));
-        if (habits.Chance(0.5))
+
+        // A cluster that was promoted beside the older version has recorded no partner, and does not wait.
+        if (standby.Partner == old && habits.Chance(0.5))
         {
             BootBoth(old, standby);
         }
