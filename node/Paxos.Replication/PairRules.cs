@@ -61,8 +61,8 @@ internal static class PairRules
         var it when !HoldsTerm(it) && (it.AwaitsPartner || (it.IsDetached && !NamesPartner(source))) =>
             $"{source.Urls} is no primary: see 'paxosctl replica status' there",
         { Partner: { } partner } when partner.ClusterId != standby.ClusterId && !TakesPlace(standby, partner) =>
-            $"{source.Urls} has the standby {partner}, and can have only one: to replace that, stop it, and run "
-            + $"'paxosctl replica forget' at {source.Urls}",
+            $"{source.Urls} has cluster {partner.ClusterId:x16} ({partner}) as its standby, and can have only one: to replace "
+            + $"that, stop it, and run 'paxosctl replica forget' at {source.Urls}",
         _ => null,
     };
 

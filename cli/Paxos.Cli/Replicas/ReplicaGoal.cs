@@ -36,9 +36,7 @@ internal sealed record ReplicaGoal(
 
     public static ReplicaGoal Copy { get; } = new(
         info => info is { Healthy: true, Stage: not (Stage.Copying or Stage.Replaying), State: not nameof(ReplicaCondition.Copying) },
-        info => HasStopped(info) || info.State is nameof(ReplicaCondition.Ignored) or nameof(ReplicaCondition.SourceRefuses)
-            ? ReplicaText.State(info)
-            : null,
+        info => HasStopped(info) || info.State == nameof(ReplicaCondition.Ignored) ? ReplicaText.State(info) : null,
         TimeSpan.FromMilliseconds(250),
         "The cluster continues by itself. 'paxosctl replica status --wait 1h' waits for it.");
 

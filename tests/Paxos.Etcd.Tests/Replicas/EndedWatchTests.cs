@@ -43,7 +43,13 @@ public sealed class EndedWatchTests
         await east.RunAsync("put colour/1 green");
         await west.ReplicateAsync(east);
 
-        await AssertWatchesEndAsync(east, "superseded", () => west.RunAsync("replica promote --force --failover --yes"));
+        await AssertWatchesEndAsync(east, "superseded", async () =>
+        {
+            // As behind a partition, it runs on with its watches.
+            await east.Cluster.Nodes[0].FreezeAsync();
+            await west.RunAsync("replica promote --force --failover --yes");
+            await east.Cluster.Nodes[0].ThawAsync();
+        });
 
         await WritableTests.AssertFailsAsync(east, "Superseded");
     }

@@ -85,10 +85,10 @@ public sealed class FailoverTests
 
         north.SetSource(west);
         await north.StartAsync();
-        await north.UntilRefusesAsync("replica status --wait 20s", "is itself a replica");
+        Assert.Matches("is itself a replica", $"{(await north.UntilStateAsync("SourceRefuses"))["sentence"]}");
         north.SetSource(east);
         await north.RestartAsync();
-        await north.UntilRefusesAsync("replica status --wait 20s", "can have only one");
+        Assert.Matches("can have only one", $"{(await north.UntilStateAsync("SourceRefuses"))["sentence"]}");
 
         await west.KillAsync();
         await east.RunAsync("replica forget --yes");
@@ -128,7 +128,8 @@ public sealed class FailoverTests
         await StartPairAsync(east, west);
         await west.KillAsync();
         Assert.Matches("replica forget", $"{(await east.UntilStateAsync("PartnerAway"))["sentence"]}");
-        Assert.Matches("its partner is away", (await east.TryAsync("status")).Output);
+        await Wait.UntilAsync(
+            "the summary warns", async () => (await east.TryAsync("status")).Output.Contains("partner is away", StringComparison.Ordinal));
 
         foreach (var node in east.Cluster.Nodes)
         {

@@ -100,17 +100,22 @@ public sealed class ReplicaDataTests : ReplicaOfEtcd
     }
 
     [LongFact]
-    public async Task A_chain_follows_every_order_of_changes_of_one_key_in_a_revision()
+    public async Task The_standby_of_a_successor_follows_every_order_of_changes_of_one_key_in_a_revision()
     {
         await using var last = new PaxosSite();
         await Replica.ReplicateAsync(Source);
-        await last.ReplicateAsync(Replica);
         var put = Put("k");
         var delete = new RequestOp { RequestDeleteRange = new() { Key = put.RequestPut.Key, RangeEnd = ByteString.CopyFrom(0) } };
 
         await TransactAsync([[put, delete], [delete, put], [delete, put], [put], [put, delete], [put], [delete, put, delete], [put]]);
 
-        await last.AssertEqualsAsync(Source);
+        await Replica.AssertEqualsAsync(Source);
+        await Replica.RunAsync("replica fence --yes");
+        await Source.StopAsync();
+        await Replica.RunAsync("replica promote --yes");
+        await last.ReplicateAsync(Replica);
+        await last.AssertEqualsAsync(Replica);
+        Assert.Equal(await Replica.DumpAsync("--rev 4"), await last.DumpAsync("--rev 4"));
     }
 
     private static RequestOp Put(string key) => new() { RequestPut = new() { Key = ByteString.CopyFromUtf8(key) } };

@@ -4,12 +4,10 @@ namespace Paxos.Etcd.Tests.Replicas;
 public sealed class ResyncTests : ReplicaOfEtcd
 {
     [Fact]
-    public async Task A_replica_of_etcd_heals_on_request_and_the_next_in_the_chain_by_itself()
+    public async Task A_replica_of_etcd_heals_on_request()
     {
-        await using var last = new PaxosSite();
         await Source.RunAsync("put gone 1", "put kept 1");
         await Replica.ReplicateAsync(Source);
-        await last.ReplicateAsync(Replica);
         await Replica.KillAsync();
         var lease = await Source.GrantAsync(600);
         await CompactAfterAsync("del gone", "put colour red", $"put lock me --lease {lease}", "role add late");
@@ -19,11 +17,28 @@ public sealed class ResyncTests : ReplicaOfEtcd
 
         await Replica.RunAsync("replica resync --yes", "role get late");
 
-        await last.UntilSucceedsAsync("role get late");
-        await last.RunAsync("replica status --wait 50s", "replica compare");
-        await last.AssertRefusesAsync("watch gone --rev 5", "compacted");
-        await last.AssertEqualsAsync(Source);
-        Assert.Contains("lock", await last.RunAsync($"lease timetolive {lease} --keys"), StringComparison.Ordinal);
+        await Replica.RunAsync("replica status --wait 50s", "replica compare");
+        await Replica.AssertRefusesAsync("watch gone --rev 5", "compacted");
+        await Replica.AssertEqualsAsync(Source);
+        Assert.Contains("lock", await Replica.RunAsync($"lease timetolive {lease} --keys"), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task A_standby_whose_primary_has_run_on_heals_by_itself()
+    {
+        await using PaxosSite primary = new(), standby = new();
+        await primary.StartAsync();
+        await primary.RunAsync("put gone 1", "put kept 1");
+        await standby.ReplicateAsync(primary);
+        await standby.KillAsync();
+        await primary.RunAsync("del gone", "put colour red", "put colour blue", "role add late");
+        await primary.RunAsync($"compaction {await primary.RevisionAsync()}");
+
+        await standby.StartAsync();
+
+        await standby.UntilSucceedsAsync("role get late");
+        await standby.RunAsync("replica status --wait 50s", "replica compare");
+        await standby.AssertEqualsAsync(primary);
     }
 
     [LongFact]
@@ -67,16 +82,20 @@ public sealed class ResyncTests : ReplicaOfEtcd
     [LongFact]
     public async Task A_source_that_was_promoted_by_force_is_followed_only_on_request()
     {
-        await using var last = new PaxosSite();
-        await Replica.ReplicateAsync(Source);
-        await last.ReplicateAsync(Replica);
+        await using PaxosSite primary = new(), standby = new();
+        await primary.StartAsync();
+        await primary.RunAsync("put colour green");
+        await standby.ReplicateAsync(primary);
+        await standby.KillAsync();
+        await primary.RestartAsync();
 
-        await Replica.RunAsync("replica promote --force --failover --yes", "put colour red");
+        await primary.RunAsync("replica promote --force --failover --yes", "put colour red");
+        await standby.StartAsync();
 
-        await last.UntilRefusesAsync("replica status --wait 50s", "forced promotion");
-        Assert.Equal("green", await last.GetAsync("colour --consistency s"));
-        await last.RunAsync("replica resync --yes");
-        await last.AssertEqualsAsync(Replica);
+        await standby.UntilRefusesAsync("replica status --wait 50s", "forced promotion");
+        Assert.Equal("green", await standby.GetAsync("colour --consistency s"));
+        await standby.RunAsync("replica resync --yes");
+        await standby.AssertEqualsAsync(primary);
     }
 
     private async Task CompactAfterAsync(params string[] writes)

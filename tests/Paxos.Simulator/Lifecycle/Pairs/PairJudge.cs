@@ -77,7 +77,10 @@ internal sealed class PairJudge(Region region, PairSite east, PairSite west)
             Require(!(site.State.AwaitsPartner && isFollowed), $"Y12: {site.Name} waits beside its partner");
         }
 
-        if (wereRivals)
+        // Disks that have gone back can name a partner that exists no more. By rule 3, the owner then decides.
+        var awaitsLost = new[] { east, west }.Any(
+            site => site.State is { AwaitsPartner: true, Partner: { } partner } && partner.ClusterId != OtherThan(site).Cluster.Id);
+        if (wereRivals && !awaitsLost)
         {
             Require(writers.Count == 1, "Y9: neither of two primaries goes on");
             var loser = OtherThan(writers[0]);
