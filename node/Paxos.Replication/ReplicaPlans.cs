@@ -1,4 +1,3 @@
-using Paxos.Primitives.Modes;
 using Paxos.Store;
 using Paxos.Store.Engine;
 

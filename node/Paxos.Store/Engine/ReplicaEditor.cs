@@ -1,6 +1,5 @@
 using System.Diagnostics;
 using Paxos.Primitives.Encoding;
-using Paxos.Primitives.Modes;
 using Paxos.Store.Work;
 
 namespace Paxos.Store.Engine;

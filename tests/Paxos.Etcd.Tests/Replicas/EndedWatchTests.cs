@@ -46,9 +46,9 @@ public sealed class EndedWatchTests
         await AssertWatchesEndAsync(east, "superseded", async () =>
         {
             // As behind a partition, it runs on with its watches.
-            await east.Cluster.Nodes[0].FreezeAsync();
+            east.Cluster.Nodes[0].Pause();
             await west.RunAsync("replica promote --force --failover --yes");
-            await east.Cluster.Nodes[0].ThawAsync();
+            east.Cluster.Nodes[0].Resume();
         });
 
         await WritableTests.AssertFailsAsync(east, "Superseded");

@@ -111,7 +111,7 @@ public sealed class ReplicaDataTests : ReplicaOfEtcd
 
         await Replica.AssertEqualsAsync(Source);
         await Replica.RunAsync("replica fence --yes");
-        await Source.StopAsync();
+        await Source.KillAsync();
         await Replica.RunAsync("replica promote --yes");
         await last.ReplicateAsync(Replica);
         await last.AssertEqualsAsync(Replica);
