@@ -57,7 +57,7 @@ internal static class SourceFence
 
         if (source.Replica.AwaitsPartner)
         {
-            return "the source does not know yet whether it is the primary: see 'paxosctl replica status' there";
+            return $"{PassingRefusals.SourceAwaits}: see 'paxosctl replica status' there";
         }
 
         // Before 3.6, clearing one kind of alarm lifts both until a member restarts, and the members then diverge.

@@ -59,6 +59,7 @@ public static class Planner
         QuotaRule.Apply(view, plan);
         Inheritance.Apply(view, plan);
         PrimaryAddress.Apply(view, plan);
+        PartnerRule.Apply(view, plan);
         CredentialRule.Apply(view, plan);
         CertificateRule.AddMigrationWait(view, plan);
         CapacityRule.Apply(view, plan);

@@ -38,6 +38,11 @@ public static class StackReplica
         StackMembers members, IReadOnlyList<StackService> services, CancellationToken cancellationToken)
     {
         var replica = await ReadAsync(members, services, cancellationToken);
+        if (replica?.State == NodeReplica.AwaitingPartner)
+        {
+            throw CommandFailure.Unreachable(ReplicaDescription.Describe(replica));
+        }
+
         var isReadOnly = replica?.ReadOnly == true;
         return isReadOnly || NodeReplica.IsPrimary(replica?.State) || !NamesSource(services)
             ? isReadOnly

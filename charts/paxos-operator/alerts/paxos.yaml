@@ -287,9 +287,29 @@ groups:
     labels: {severity: critical}
     annotations:
       runbook_url: docs/operate/runbooks.md#paxosprimaryawaitspartner
-      summary: The primary {{ $labels.paxos_dev_cluster }} in {{ $labels.namespace }} was down, and waits for its standby. Writes fail.
+      summary: The cluster {{ $labels.paxos_dev_cluster }} in {{ $labels.namespace }} refuses writes, as another may be the primary.
       description: >-
-        The standby may have been promoted meanwhile. Start it, or find out which cluster the applications use.
+        It was down and does not hear its partner, or it was restored beside a primary. "paxosctl replica status" has the next step.
+  - alert: PaxosPartnerAway
+    expr: max by (namespace, paxos_dev_cluster) (paxos_replica_state{state="PartnerAway"}) == 1
+    for: 5m
+    labels: {severity: warning}
+    annotations:
+      runbook_url: docs/operate/runbooks.md#paxospartneraway
+      summary: The primary {{ $labels.paxos_dev_cluster }} in {{ $labels.namespace }} does not hear its partner.
+      description: >-
+        After a stop of all its nodes it would refuse writes. Start the partner, or run "paxosctl replica forget" if that is gone for good.
+  - alert: PaxosReplicaRefused
+    expr: |-
+      max by (namespace, paxos_dev_cluster) (paxos_replica_state{state="SourceRefuses"}) == 1
+        unless max by (namespace, paxos_dev_cluster) (paxos_replica_mode{mode="Waiting"}) == 1
+    for: 5m
+    labels: {severity: warning}
+    annotations:
+      runbook_url: docs/operate/runbooks.md#paxosreplicarefused
+      summary: The source of {{ $labels.paxos_dev_cluster }} in {{ $labels.namespace }} refuses it as a standby.
+      description: >-
+        The source has another standby, or is no primary. "paxosctl replica status" says which.
   - alert: PaxosPrimarySuperseded
     expr: max by (namespace, paxos_dev_cluster) (paxos_replica_state{state="Superseded"}) == 1
     for: 1m
@@ -324,7 +344,8 @@ groups:
     expr: |-
       max by (namespace, paxos_dev_cluster) (paxos_replica_healthy) == 0
         unless max by (namespace, paxos_dev_cluster)
-          (paxos_replica_state{state=~"Lagging|SourceCompacted|SourceRestored|Diverged|Superseded|AwaitingPartner"}) == 1
+          (paxos_replica_state{state=~"Lagging|SourceCompacted|SourceRestored|SourceRefuses|Diverged"}) == 1
+        unless max by (namespace, paxos_dev_cluster) (paxos_replica_state{state=~"Superseded|AwaitingPartner|PartnerAway"}) == 1
         unless max by (namespace, paxos_dev_cluster) (paxos_replica_mode{mode=~"Waiting|Switching"}) == 1
     for: 5m
     labels: {severity: warning}
@@ -339,7 +360,7 @@ groups:
       min by (namespace, paxos_dev_cluster) (paxos_replica_lag_seconds and paxos_replica_read_only == 1) > 10
         unless (
           max by (namespace, paxos_dev_cluster)
-            (paxos_replica_state{state=~"Copying|AwaitingPromotion|Superseded|SourceCompacted|SourceRestored|Diverged"}) == 1
+            (paxos_replica_state{state=~"Copying|AwaitingPromotion|Superseded|SourceCompacted|SourceRestored|SourceRefuses|Diverged"}) == 1
           unless max by (namespace, paxos_dev_cluster) (paxos_replica_resynchronizing) == 1
         )
     for: 10m

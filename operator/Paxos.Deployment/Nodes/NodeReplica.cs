@@ -13,14 +13,17 @@ public static class NodeReplica
     /// <summary>The state in which no node replicates, or the reporting node cannot tell.</summary>
     public const string NoFeeder = "NoFeeder";
 
-    /// <summary>The state of a cluster that was promoted for an exercise.</summary>
-    public const string Detached = "Detached";
+    /// <summary>The state of a primary that hears its partner, or has none.</summary>
+    public const string Primary = "Primary";
 
-    /// <summary>The state of a primary that was down, and may have been replaced.</summary>
+    /// <summary>The state of a primary that writes, but would wait for its partner after a stop of all nodes.</summary>
+    public const string PartnerAway = "PartnerAway";
+
+    /// <summary>The state of a primary that refuses writes, because another cluster may be the primary. It is no replica.</summary>
     public const string AwaitingPartner = "AwaitingPartner";
 
     /// <summary>Whether a reported state proves that a cluster accepts writes although it names a source.</summary>
-    public static bool IsPrimary(string? state) => state is "Primary" or "Ignored";
+    public static bool IsPrimary(string? state) => state is Primary or PartnerAway or "Ignored";
 
     /// <summary>Nodes describe the state without a capital letter and a full stop.</summary>
     public static string ToSentence(string? text) =>

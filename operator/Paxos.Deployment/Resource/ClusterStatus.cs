@@ -35,8 +35,11 @@ public sealed record ClusterStatus
     [Field("The ways back from a lost majority of the acceptors, or the progress of kubectl paxos recover.")]
     public RecoveryStatus? Recovery { get; init; }
 
-    [Field("The state of replication from another cluster. Present with spec.replicaOf, and on a fenced source.")]
+    [Field("The state of replication from another cluster. Present with spec.replicaOf, and on both clusters of a pair.")]
     public ReplicationStatus? Replica { get; init; }
+
+    [Field("The other cluster of the pair, if it is a PaxosCluster that the operator sees.")]
+    public PartnerStatus? Partner { get; init; }
 
     [Field("Whether the cluster has been bootstrapped. After that, an acceptor with an empty disk can only join it, and never forms a new "
         + "cluster.")]

@@ -72,7 +72,7 @@ public sealed record ReplicationStatus
     [Field("The source's client URLs, separated by commas.")]
     public string Source { get; init; } = "";
 
-    [Field("The replica's revision. This field and the following are absent while the cluster accepts writes.")]
+    [Field("The replica's revision. This field and the following are absent on a primary.")]
     public long? Revision { get; init; }
 
     [Field("The highest revision that was seen at the source.")]
@@ -86,4 +86,26 @@ public sealed record ReplicationStatus
 
     [Field("When these values were read. They are updated when the state changes, and otherwise about once a minute.")]
     public DateTimeOffset? ObservedAt { get; init; }
+}
+
+/// <summary>The operator's record of the other cluster of a pair.</summary>
+public sealed record PartnerStatus
+{
+    [Field("The namespace of its PaxosCluster.")]
+    public string Namespace { get; init; } = "";
+
+    [Field("The name of its PaxosCluster.")]
+    public string Name { get; init; } = "";
+
+    [Field("Its cluster id.")]
+    public string ClusterId { get; init; } = "";
+
+    [Field("When the operator last saw that resource, to about a minute.")]
+    public DateTimeOffset? SeenAt { get; init; }
+
+    [Field("Whether it may have replaced this cluster as the primary. The operator then never forgets it.")]
+    public bool MayBePromoted { get; init; }
+
+    [Field("Whether it is deleted, and is yet to be forgotten.")]
+    public bool Deleted { get; init; }
 }

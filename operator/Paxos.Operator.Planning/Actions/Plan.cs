@@ -25,11 +25,11 @@ public sealed record Plan(IReadOnlyList<PlannedAction> Actions, IReadOnlyList<Pl
 
     /// <summary>
     /// Whether there is nothing to do or wait for. Repairs that another controller keeps reverting are ignored, because they never finish.
-    /// So are Secret writes, switchovers and automatic volume expansions, during which the cluster stays ready.
+    /// So are Secret writes, changes of a pair and automatic volume expansions, during which the cluster stays ready.
     /// </summary>
     public bool IsSettled => Waits.Count == 0
         && Actions.All(action => action is WriteSecret or CallReplica or { Reason: Reasons.StorageExpanded or Reasons.StorageReverted }
-            || IsContestedRepair(action));
+            || action.Reason == Reasons.PartnerDeleted || IsContestedRepair(action));
 
     /// <summary>Whether <see cref="WithFailures"/> has added any.</summary>
     internal bool HasFailed => Waits is [{ Reason: Reasons.ActionFailed }, ..];

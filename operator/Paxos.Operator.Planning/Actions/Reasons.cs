@@ -275,6 +275,12 @@ public static class Reasons
     /// <summary>The cluster is neither a primary nor in contact with one.</summary>
     internal const string NoPrimary = nameof(NoPrimary);
 
+    /// <summary>A primary does not hear its partner, and would wait for it after a stop of all nodes.</summary>
+    internal const string PartnerAway = nameof(PartnerAway);
+
+    /// <summary>A primary is asked to forget its deleted partner.</summary>
+    internal const string PartnerDeleted = nameof(PartnerDeleted);
+
     /// <summary>A replica has not followed its source for some time.</summary>
     public const string ReplicationFailing = "ReplicationFailing";
 

@@ -41,7 +41,7 @@ internal static class InheritedSecrets
         : view.Cluster.Spec.InheritFrom;
 
     private static bool Copies(ClusterView view, string name) =>
-        Lacks(view, name) || view.Replica.Report is { ReadOnly: true, State: not "AwaitingPromotion" };
+        Lacks(view, name) || view.Replica is { IsReplica: true, Report.State: not "AwaitingPromotion" };
 
     private static bool Lacks(ClusterView view, string name) =>
         view.Observed.Secrets.Own(name) is null && (view.Replica.MayBeReadOnly || !view.Cluster.Status.HasServed());

@@ -13,6 +13,11 @@ public sealed record LinkedCluster(PaxosCluster Resource)
         ? NodeReplica.IsPrimary(replica.State)
         : Resource.Spec.ReplicaOf is null;
 
+    /// <summary>Since when it has awaited its partner; null if it does not.</summary>
+    public DateTimeOffset? AwaitingSince => Resource.Status.Replica?.State == NodeReplica.AwaitingPartner
+        ? Resource.Status.Find("ReplicaHealthy")?.LastTransitionTime
+        : null;
+
     public static IReadOnlyList<LinkedCluster> FindAll(PaxosCluster own, IEnumerable<PaxosCluster> neighbours) =>
     [
         .. neighbours.Where(other => other.Metadata.Name != own.Metadata.Name && NamesOf(other).Intersect(NamesOf(own)).Any())

@@ -54,6 +54,8 @@ public sealed record ObservedState
     /// <summary>The other clusters with which this one shares an address by <c>spec.inheritFrom</c>, in either direction.</summary>
     public IReadOnlyList<LinkedCluster> Linked { get; init; } = [];
 
+    public PartnerEvidence Partner { get; init; }
+
     /// <summary>Read only while a switchover is asked for and has not ended.</summary>
     public SwitchoverEvidence Switchover { get; init; } = new(Replica: null);
 

@@ -13,7 +13,8 @@ namespace Paxos.Operator.Planning.Observing;
 /// Whether users and quotas must not be changed. That includes a new cluster before its first report, because a store with data of its own
 /// never becomes a replica.
 /// </param>
-public sealed record ReplicaView(ReplicaStatus? Report, bool MayBeReadOnly)
+/// <param name="IsReplica">Whether it is one by its last report. A primary that awaits its partner is read-only too.</param>
+public sealed record ReplicaView(ReplicaStatus? Report, bool MayBeReadOnly, bool IsReplica)
 {
     internal static ReplicaView Of(PaxosCluster cluster, IEnumerable<NodeView> clients)
     {
@@ -22,7 +23,11 @@ public sealed record ReplicaView(ReplicaStatus? Report, bool MayBeReadOnly)
         // The feeder is the node that reads from the source, so its report is the newest.
         var report = ready.Where(node => node.Replica is not null)
             .MaxBy(node => (node.Replica!.State != NodeReplica.NoFeeder, node.Replica.Feeder == node.Name))?.Replica;
-        var isReadOnly = ready.Count == 0 ? cluster.Status.Replica?.ReadOnly : report?.ReadOnly;
-        return new(report, isReadOnly == true || (cluster.Spec.ReplicaOf is not null && !NodeReplica.IsPrimary(report?.State)));
+        var (isReadOnly, state) = ready.Count == 0
+            ? (cluster.Status.Replica?.ReadOnly == true, cluster.Status.Replica?.State)
+            : (report?.ReadOnly == true, report?.State);
+        var isAwaiting = state == NodeReplica.AwaitingPartner;
+        var mayBeReplica = cluster.Spec.ReplicaOf is not null && !NodeReplica.IsPrimary(report?.State);
+        return new(report, isReadOnly || isAwaiting || mayBeReplica, isReadOnly && !isAwaiting);
     }
 }

@@ -31,6 +31,8 @@ public static class NextSteps
         [Reasons.ArchiveSuspended] = "Repair the archive's volume, then: kubectl paxos restart {cluster} -n {namespace} --role learners.",
         [Reasons.ReplicationFailing] = "Follow the message of the condition ReplicaHealthy. The source's URLs and Secrets are in "
             + $"spec.replicaOf: {Edit}. The replica keeps its data meanwhile.",
+        [Reasons.PartnerAway] = "Start the other cluster of the pair, or repair the way to it. If it is gone for good, run paxosctl "
+            + "replica forget at this one.",
         [Reasons.StartRefused] = $"Follow the message. To restore, add or correct spec.bootstrap.fromBackup: {Edit}.",
         [Reasons.CredentialsPending] = "Wait for the nodes, or correct the Secret, bucket or volume that the message names.",
         [Reasons.CredentialsNew] = "Restart the applications with the new Secrets, or apply the saved ones: kubectl apply -n {namespace} "

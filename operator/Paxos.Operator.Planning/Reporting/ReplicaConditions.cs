@@ -8,7 +8,7 @@ namespace Paxos.Operator.Planning.Reporting;
 /// <summary>Builds <c>status.replica</c> and the condition of a cluster that replicates another, its source.</summary>
 public static class ReplicaConditions
 {
-    /// <summary>The replica follows its source. Unknown during the initial copy, and absent after a promotion.</summary>
+    /// <summary>The replica follows its source. Unknown during the initial copy. A primary has it only while it is false.</summary>
     public const string Healthy = "ReplicaHealthy";
 
     /// <summary>Revisions and lag change all the time, and would otherwise cause a status write at every reconciliation.</summary>
@@ -27,7 +27,7 @@ public static class ReplicaConditions
 
         var message = NodeReplica.ToSentence(report.Sentence);
         var status = new ReplicationStatus { State = report.State, Message = message, Source = report.Source };
-        if (!report.ReadOnly)
+        if (!view.Replica.IsReplica)
         {
             return status;
         }
@@ -71,7 +71,7 @@ public static class ReplicaConditions
 
     /// <summary>Why the cluster is neither a primary nor follows one, although its nodes are well; null if it does.</summary>
     internal static string? FindLackOfPrimary(ClusterView view) => view.Replica.Report is { Healthy: false } report
-        && (view.Observed.AwaitsData || report.State is "SourceUnreachable" or "SourceReplaced" or "Superseded" or NodeReplica.Detached
+        && (view.Observed.AwaitsData || report.State is "SourceUnreachable" or "SourceReplaced" or "SourceRefuses" or "Superseded"
             or NodeReplica.AwaitingPartner)
             ? NodeReplica.ToSentence(report.Sentence)
             : null;

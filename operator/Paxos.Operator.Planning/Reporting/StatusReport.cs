@@ -42,6 +42,7 @@ public static class StatusReport
             Security = RecordedDefaults.ToStatus(view),
             Recovery = RecoveryReport.Build(view, plan),
             Replica = ReplicaConditions.BuildStatus(view),
+            Partner = PartnerRule.BuildStatus(view),
             Initialized = view.IsFormed ? true : null,
             Epoch = reports.Count == 0 ? cluster.Status.Epoch : reports.Max(report => report.Epoch),
             Leader = view.Leader is { } leader

@@ -42,7 +42,8 @@ internal sealed class RecoveryOptions
     public string? Recommended => Sources.FirstOrDefault(source => source.Obstacle is null)?.Name switch
     {
         RecoverySourceStatus.Primary => RecoverySourceStatus.Primary,
-        _ when view.Cluster.Status.Replica?.ReadOnly == true || SilentLearners.Count > 0 => null,
+        _ when view.Cluster.Status.Replica is { ReadOnly: true } or { State: NodeReplica.AwaitingPartner } => null,
+        _ when SilentLearners.Count > 0 => null,
         not null when ArchiveLead > 0 => ChosenSlot <= End!.Slot ? RecoverySourceStatus.Archive : null,
         RecoverySourceStatus.Survivors when ArchiveLead is null && view.Cluster.Spec.Backup is not null => null,
         RecoverySourceStatus.Archive => null,

@@ -56,6 +56,16 @@ internal static class RollingUpdateRule
                 continue;
             }
 
+            // Any other node that runs tells the new pod that the cluster was not down.
+            if (view.Replica.Report?.State == NodeReplica.PartnerAway && view.Nodes is [_])
+            {
+                plan.AddWait(new PlannedWait(next.Identity.Name, Reasons.PartnerAway,
+                    $"{next.Identity.Name} is the only node, and would refuse writes after a restart until it hears its partner. If this "
+                    + $"update repairs the way to the partner, delete the pod {next.Identity.Pod}.",
+                    view.UnreadySince + PlannedWait.ProgressDeadline));
+                return;
+            }
+
             if (NodeDisruption.IsAllowed(view, next))
             {
                 Replace(view, next, plan);

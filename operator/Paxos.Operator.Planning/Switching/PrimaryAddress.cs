@@ -45,10 +45,11 @@ internal static class PrimaryAddress
             return;
         }
 
-        // A primary that is down has been replaced only by a cluster that was its standby. One without a source may be a mistake.
+        // Each start of a primary's nodes passes through the wait for its partner.
         var rivals = view.Observed.Linked
-            .Where(it => it.WasPrimary || it.Resource.Status.Find(PromotedCondition.Type) is { Status: "Unknown" or "True" })
-            .Where(it => view.Replica.Report?.State != "Primary" || it.Resource.Status.Find("QuorumAvailable")?.Status != "False")
+            .Where(it => it.WasPrimary || view.Now < it.AwaitingSince + StatusAgeMax
+                || it.Resource.Status.Find(PromotedCondition.Type) is { Status: "Unknown" or "True" })
+            .Where(it => !HasReplaced(view, it.Resource.Status))
             .ToList();
         if (rivals is [])
         {
@@ -84,6 +85,11 @@ internal static class PrimaryAddress
                select new PointService(service, Inheritance.PointHere(cluster, service, selector)),
         ];
     }
+
+    // A primary that is down has been replaced only by its partner. Any other cluster may be a mistake. Nodes of 0.8 name no partner.
+    private static bool HasReplaced(ClusterView view, ClusterStatus other) => other.Find("QuorumAvailable")?.Status == "False"
+        && view.Replica.Report is { State: NodeReplica.Primary or NodeReplica.PartnerAway } report
+        && (report.PartnerClusterId is null || report.PartnerClusterId == other.ClusterId);
 
     private static bool IsAddress(PaxosCluster cluster, V1Service service) =>
         service.Name() == ObjectNames.ClientService(cluster) || ObjectNames.NodeServices(cluster).Contains(service.Name());

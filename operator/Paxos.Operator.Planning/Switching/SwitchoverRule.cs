@@ -4,8 +4,9 @@ using Paxos.Deployment.Resource;
 using Paxos.Node.Protos;
 using Paxos.Operator.Planning.Actions;
 using Paxos.Operator.Planning.Observing;
-using static Paxos.Operator.Planning.Switching.PromotedCondition;
+using Paxos.Primitives.Modes;
 using Stage = Paxos.Node.Protos.ReplicaInfo.Types.Stage;
+using static Paxos.Operator.Planning.Switching.PromotedCondition;
 
 namespace Paxos.Operator.Planning.Switching;
 
@@ -17,6 +18,7 @@ public sealed class SwitchoverRule(ClusterView view, SwitchoverEvidence evidence
 {
     private const string Field = "spec.replicaOf.promote";
     private const string Again = $"To switch, set {Field} to false, and then to true.";
+    private const string SourceAwaits = PassingRefusals.SourceAwaits;
 
     // A request whose response was lost may still take effect for as long as a node works on it.
     private static readonly TimeSpan StartTimeout = TimeSpan.FromSeconds(30);
@@ -39,7 +41,8 @@ public sealed class SwitchoverRule(ClusterView view, SwitchoverEvidence evidence
     private bool IsRequested => Spec?.Promote == true;
 
     // The last status was written while the field was not set, for a store with all its data.
-    private bool WasChanged => view.Cluster.Status.Replica is { State: "Primary" } or { ReadOnly: true, State: not NodeReplica.Copying };
+    private bool WasChanged => view.Cluster.Status.Replica is { ReadOnly: true, State: not NodeReplica.Copying }
+        or { State: NodeReplica.Primary or NodeReplica.PartnerAway or NodeReplica.AwaitingPartner };
 
     /// <summary>Adds the step before all others, also under <c>spec.paused</c>: applications cannot write until an attempt ends.</summary>
     public static Plan AddTo(Plan plan, ClusterView view)
@@ -57,14 +60,14 @@ public sealed class SwitchoverRule(ClusterView view, SwitchoverEvidence evidence
     {
         { Status: "Unknown" } => Follow(),
         _ when !IsRequested => new(Condition: null),
-        null or { Reason: Pending } when evidence.Replica is { } it
-            && (it.Retired || it.State is NodeReplica.Detached or NodeReplica.AwaitingPartner) =>
+        null or { Reason: Pending } when evidence.Replica is { Retired: true } it =>
             Fail($"{Field} means a switchover, which needs a standby. {NodeReplica.ToSentence(it.Sentence)}"),
         null when !WasChanged => Say(NotAttempted, $"{Field} was set before this cluster had its copy, so nothing is switched. {Again}"),
         null or { Reason: Pending } => Begin(plan),
 
         // The nodes' reports lag behind the promotion.
-        { Reason: Complete } when view.Replica.Report is { ReadOnly: true } && view.Now >= previous.LastTransitionTime + StartTimeout =>
+        { Reason: Complete } when view.Replica is { IsReplica: true, Report: not null }
+            && view.Now >= previous.LastTransitionTime + StartTimeout =>
             Say(Demoted, $"This cluster was promoted, and is a replica again. {Again}"),
         _ => Say(previous.Reason, previous.Message),
     };
@@ -117,7 +120,9 @@ public sealed class SwitchoverRule(ClusterView view, SwitchoverEvidence evidence
     {
         _ when view.Cluster.Spec.Paused => "spec.paused is true",
         null => evidence.Failure.TrimEnd('.'),
+        _ when evidence.Replica.State == NodeReplica.AwaitingPartner => evidence.Replica.Sentence,
         not Stage.Streaming => null,
+        _ when evidence.Replica.FenceBlocker.StartsWith(SourceAwaits, StringComparison.Ordinal) => SourceAwaits,
         _ when view.Nodes.Any(node => node.IsOutdated) => "pods are being replaced",
         _ when view is { Cluster.Security.IsByDefault: true, Observed.Access: null or { State: null } } => "its users cannot be read",
         _ when plan.Certificates?.WaitsForNodes == true || plan.Actions.Any(it => it is WriteSecret) => "certificates are being renewed",
@@ -127,7 +132,7 @@ public sealed class SwitchoverRule(ClusterView view, SwitchoverEvidence evidence
     private SwitchoverStep Follow() => evidence.Replica switch
     {
         null => Say(previous!.Reason == Starting ? Starting : Running, $"The switchover cannot be observed: {evidence.Failure}"),
-        { Stage: Stage.Primary, State: NodeReplica.Detached } => Fail("it was detached meanwhile"),
+        { State: NodeReplica.AwaitingPartner } it => Say(Running, NodeReplica.ToSentence(it.Sentence)),
         { Stage: Stage.Primary } => Finish(),
         { Stage: <= Stage.Streaming } when previous!.Reason == Starting && evidence.Request.State != RequestState.Accepted => Start(),
         { Stage: <= Stage.Streaming } it => Fail(it.FenceFailure.Length > 0 ? it.FenceFailure : "the switchover was undone"),
@@ -141,6 +146,8 @@ public sealed class SwitchoverRule(ClusterView view, SwitchoverEvidence evidence
     // The request follows only once the resource records the attempt, so that a restarted operator does not fence the source again.
     private SwitchoverStep Start() => evidence.Request switch
     {
+        { State: RequestState.Refused, Refusal: var cause } when cause.StartsWith(SourceAwaits, StringComparison.Ordinal) =>
+            Say(Pending, $"The switchover waits, because {SourceAwaits}."),
         { State: RequestState.Refused, Refusal: var cause } => Fail(cause),
         { State: RequestState.Unsent } when !IsRequested => new(Condition: null),
         _ when view.Now >= previous!.LastTransitionTime + StartTimeout => Fail("the request got no response, and is not repeated"),

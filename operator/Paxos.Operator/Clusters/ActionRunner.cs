@@ -68,6 +68,11 @@ internal sealed class ActionRunner(
                     failures.Add($"{action.Reason}: {grow.DescribeRefusal(failure.Detail)}");
                 }
             }
+            catch (ActionFailedException failure) when (action is ForgetPartner)
+            {
+                // The primary works meanwhile, and the next plan asks again.
+                advice.Add(new PlannedAdvice(action.Reason, failure.Message));
+            }
             catch (Exception failure) when (failure is ApiServerException or ActionFailedException)
             {
                 failures.Add($"{action.Reason}: {failure.Message.TrimEnd('.')}.");
@@ -97,6 +102,9 @@ internal sealed class ActionRunner(
                 return true;
             case CallReplica call:
                 await switchovers.CallAsync(KeyOf(cluster), cluster, observed, call, cancellationToken);
+                return true;
+            case ForgetPartner forget:
+                await PartnerAdmin.ForgetAsync(observed, forget, cancellationToken);
                 return true;
             case WriteSecret write:
                 await client.ApplyAsync(SecretIssuer.Build(write), cancellationToken);

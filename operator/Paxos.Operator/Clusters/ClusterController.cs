@@ -110,7 +110,9 @@ internal sealed partial class ClusterController(
                 failures = [.. failures, $"The PaxosBackups or the verification CronJob cannot be updated: {failure.Message}"];
             }
 
-            await UpdateStatusAsync(entity, cluster, StatusReport.Build(view, plan.WithFailures(failures, view)), cancellationToken);
+            var status = StatusReport.Build(view, plan.WithFailures(failures, view));
+            status = done.Any(action => action is ForgetPartner) ? status with { Partner = null } : status;
+            await UpdateStatusAsync(entity, cluster, status, cancellationToken);
             if (PromotedCondition.IsOpen(plan.Promoted))
             {
                 var isFollowed = plan.Promoted!.Status == "Unknown" && observed.Switchover.Replica is not null && failures.Count == 0;

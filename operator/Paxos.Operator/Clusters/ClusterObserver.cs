@@ -18,6 +18,7 @@ internal sealed class ClusterObserver(
     AccessAdmin access,
     CredentialsAdmin credentials,
     SwitchoverAdmin switchovers,
+    PartnerAdmin partners,
     ClusterHistory history,
     OperatorSettings settings,
     TimeProvider time,
@@ -49,6 +50,7 @@ internal sealed class ClusterObserver(
                 ? null // Writes pause during a switchover, so it does not wait for a bucket.
                 : await credentials.ExchangeAsync(cluster, resource, observed, cancellationToken),
             SourceSecrets = await secrets.ReadForSourceAsync(cluster, resource.Spec, cancellationToken),
+            Partner = await partners.ReadAsync(resource, observed, cancellationToken),
             PredecessorServices = [.. resource.Spec.InheritFrom.SelectMany(name =>
                 services.All.Where(service => ClusterKinds.BelongsTo(service, new(cluster.Namespace, name))))],
         };

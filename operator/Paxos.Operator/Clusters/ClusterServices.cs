@@ -28,6 +28,7 @@ internal static class ClusterServices
         services.AddSingleton<ActionRunner>();
         services.AddSingleton<BackupReconciler>();
         services.AddSingleton<SwitchoverAdmin>();
+        services.AddSingleton<PartnerAdmin>();
         services.AddSingleton<TransitionEvents>();
         services.AddKubernetesOperator(connection, settings);
         services.AddController<ClusterController, ClusterResource>();

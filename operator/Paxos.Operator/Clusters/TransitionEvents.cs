@@ -93,6 +93,7 @@ internal sealed class TransitionEvents(EventRecorder events)
         DeletePod or DeleteObject => "Deleted",
         RequestLeadershipTransfer => "Requested a leadership transfer:",
         ChangeAccess or ChangeQuotas => "Asked the cluster to",
+        ForgetPartner => "Ended the pair with the deleted",
         CallReplica => "For the switchover, asked",
         GrowClaim { Reason: Reasons.StorageReverted } => "Lowered the request of",
         GrowClaim => "Grew",

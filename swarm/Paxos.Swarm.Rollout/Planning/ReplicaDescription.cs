@@ -15,7 +15,8 @@ public static class ReplicaDescription
         var sentence = NodeReplica.ToSentence(SettingFields.Translate(replica.Sentence, new()));
         var state = PrintableText.FromText($"Replica: {replica.State}. {sentence}");
         var compared = replica.ComparedAt is { } time ? $"{time:u}" : "never";
-        return !replica.ReadOnly ? state : $"{state}\nLag: {replica.LagMilliseconds} ms, at revision "
+        var isReplica = replica is { ReadOnly: true, State: not NodeReplica.AwaitingPartner };
+        return !isReplica ? state : $"{state}\nLag: {replica.LagMilliseconds} ms, at revision "
             + $"{replica.Revision} of {replica.SourceRevision}. Last compared: {compared}.";
     }
 

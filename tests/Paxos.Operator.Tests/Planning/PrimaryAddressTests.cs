@@ -3,6 +3,7 @@ using Paxos.Api.Status;
 using Paxos.Deployment;
 using Paxos.Deployment.Resource;
 using Paxos.Operator.Planning.Observing;
+using Paxos.Operator.Planning.Switching;
 
 namespace Paxos.Operator.Tests.Planning;
 
@@ -29,7 +30,7 @@ public sealed class PrimaryAddressTests
         var random = new Random(3);
         ReplicaStatus[] roles =
         [
-            Primary, ReplicaTests.Streaming, Unhealthy("Detached") with { ReadOnly = false }, Unhealthy("AwaitingPartner"),
+            Primary, ReplicaTests.Streaming, Unhealthy("SourceRefuses"), Unhealthy("AwaitingPartner"),
             Unhealthy("Superseded"), Unhealthy("SourceUnreachable"),
         ];
         for (var round = 0; round < 40; round++)
@@ -65,17 +66,36 @@ public sealed class PrimaryAddressTests
             .SingleOrDefault(label => label.Key.EndsWith("/pod-name", StringComparison.Ordinal)).Value);
     }
 
+    [Fact]
+    public void A_primary_keeps_its_Service_during_the_wait_of_its_start()
+    {
+        Settle(Primary, Primary);
+        old.Now = heir.Now;
+        old.Replicas["client1"] = Unhealthy("AwaitingPartner");
+        old.PlanAndReport();
+        heir.Neighbours = [old.Cluster];
+
+        heir.Now += TimeSpan.FromSeconds(20);
+        Assert.Empty(heir.Plan().Actions.OfType<PointService>());
+
+        heir.Now += TimeSpan.FromMinutes(1);
+        Assert.NotEmpty(heir.Plan().Actions.OfType<PointService>());
+    }
+
     [Theory]
-    [InlineData(true, "False", "paxos")]
-    [InlineData(true, "Unknown", "old")]
-    [InlineData(false, "False", "old")]
-    public void Only_a_former_standby_takes_the_Service_of_a_primary_that_is_down(bool wasStandby, string quorum, string target)
+    [InlineData("Primary", null, "False", "paxos")]
+    [InlineData("PartnerAway", "of-old", "False", "paxos")]
+    [InlineData("Primary", "of-a-third", "False", "old")]
+    [InlineData("Primary", null, "Unknown", "old")]
+    [InlineData(null, null, "False", "old")]
+    public void Only_a_former_standby_takes_the_Service_of_a_primary_that_is_down(
+        string? state, string? partner, string quorum, string target)
     {
         var status = old.Cluster.Status;
         var down = status.Conditions.Select(it => it.Type == "QuorumAvailable" ? it with { Status = quorum } : it);
-        heir.Neighbours = [old.Cluster with { Status = status with { Conditions = [.. down] } }];
-        heir.Replicas["client1"] = Primary;
-        if (!wasStandby)
+        heir.Neighbours = [old.Cluster with { Status = status with { ClusterId = "of-old", Conditions = [.. down] } }];
+        heir.Replicas["client1"] = Primary with { State = state ?? "", PartnerClusterId = partner };
+        if (state is null)
         {
             heir.Replicas.Clear();
             heir.Edit(spec => spec with { ReplicaOf = null });
@@ -151,8 +171,10 @@ public sealed class PrimaryAddressTests
     {
         old.Replicas["client1"] = ofOld;
         heir.Replicas["client1"] = ofHeir;
+        old.Now = heir.Now = new[] { old.Now, heir.Now }.Max();
         old.PlanAndReport();
         heir.PlanAndReport();
+        old.Now = heir.Now += TimeSpan.FromMinutes(1);
         old.Neighbours = [heir.Cluster];
         old.Run();
         Share(old, heir);

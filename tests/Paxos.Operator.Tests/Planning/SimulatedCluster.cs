@@ -97,6 +97,8 @@ internal sealed class SimulatedCluster
 
     public IReadOnlyList<PaxosCluster> Neighbours { get; set; } = [];
 
+    public PartnerEvidence Partner { get; set; }
+
     /// <summary>The store's revision; 1 while it is blank.</summary>
     public long Revision { get; set; } = 1;
 
@@ -137,6 +139,7 @@ internal sealed class SimulatedCluster
         Secrets = new(Secrets.Names, Secrets.All),
         SourceSecrets = new(Secrets.Names, Secrets.All),
         PredecessorServices = PredecessorServices,
+        Partner = Partner,
         Linked = LinkedCluster.FindAll(Cluster, Neighbours),
         Acceptors = Pods.Values.Any(pod => pod.Node == Leader && pod.IsResponding) ? Acceptors.Report(ClusterId) : null,
         Repairs = [.. repairs.Values],

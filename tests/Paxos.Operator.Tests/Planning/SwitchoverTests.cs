@@ -85,16 +85,51 @@ public sealed class SwitchoverTests
     }
 
     [Theory]
-    [InlineData("Detached")]
-    [InlineData("AwaitingPartner")]
-    [InlineData("Superseded")]
-    public void A_cluster_that_only_looks_like_a_primary_gets_no_Service(string state)
+    [InlineData("AwaitingPartner", 11, PromotedCondition.Failed, "")]
+    [InlineData("Primary", 1, PromotedCondition.Running, Move)]
+    public void A_cluster_gets_no_Service_while_it_awaits_its_partner(string later, int minutes, string reason, string step)
     {
-        replica = new() { Stage = Stage.Primary, State = state, Retired = state == "Superseded" };
+        simulation.Find<V1Service>("paxos-client").Spec.Selector[ClusterLabels.Cluster] = "old";
+        replica = new() { Stage = Stage.Primary, State = "AwaitingPartner" };
+        Ask(true);
+        Expect(PromotedCondition.Pending);
+
+        replica.State = later;
+        simulation.Now += TimeSpan.FromMinutes(minutes);
+
+        Expect(reason, step);
+    }
+
+    [Fact]
+    public void A_retired_cluster_gets_no_Service()
+    {
+        replica = new() { Stage = Stage.Primary, State = "Superseded", Retired = true };
         Ask(true);
 
         Assert.Empty(Step());
         Assert.Equal(PromotedCondition.Failed, Promoted!.Reason);
+    }
+
+    [Fact]
+    public void A_start_of_either_primary_only_delays_the_switchover()
+    {
+        const string Refusal = "the source does not know yet whether it is the primary: see 'paxosctl replica status' there";
+        Start();
+        request = new(RequestState.Refused, Refusal);
+        replica!.FenceBlocker = Refusal;
+        Expect(PromotedCondition.Pending);
+        Expect(PromotedCondition.Pending);
+        replica.FenceBlocker = "";
+        Start();
+
+        replica = new() { Stage = Stage.Primary, State = "AwaitingPartner" };
+        Expect(PromotedCondition.Running);
+        replica.State = "Primary";
+        Expect(PromotedCondition.Complete);
+
+        simulation.Replicas["client1"] = ReplicaTests.Streaming with { State = "AwaitingPartner", Healthy = false };
+        simulation.Now += TimeSpan.FromMinutes(1);
+        Expect(PromotedCondition.Complete);
     }
 
     [Fact]
@@ -122,7 +157,7 @@ public sealed class SwitchoverTests
     }
 
     [Fact]
-    public void A_failure_names_fields_and_a_later_exercise_takes_no_address()
+    public void A_failure_names_fields_and_a_later_failover_takes_no_address()
     {
         Start();
         replica!.Stage = Stage.Checking;
