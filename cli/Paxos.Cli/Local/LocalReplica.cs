@@ -2,7 +2,7 @@ using System.CommandLine;
 using System.Text.Json.Nodes;
 using Paxos.Administration.Failures;
 using Paxos.Administration.Security;
-using Paxos.Cli.Replicas;
+using Paxos.Cli.Commands;
 using Paxos.Deployment;
 using Paxos.Deployment.Yaml;
 

@@ -1,5 +1,6 @@
 using System.CommandLine;
 using Paxos.Administration.Failures;
+using Paxos.Cli.Commands;
 using Paxos.Node.Protos;
 
 namespace Paxos.Cli.Replicas;

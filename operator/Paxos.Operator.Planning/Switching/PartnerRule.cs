@@ -2,7 +2,6 @@ using Paxos.Deployment.Nodes;
 using Paxos.Deployment.Resource;
 using Paxos.Operator.Planning.Actions;
 using Paxos.Operator.Planning.Observing;
-using Paxos.Operator.Planning.Reporting;
 
 namespace Paxos.Operator.Planning.Switching;
 
@@ -56,7 +55,7 @@ internal static class PartnerRule
     // The status of a former primary lags behind a switchover, but a cluster in the state Primary has heard its partner.
     private static bool MayBePromoted(ClusterView view, ClusterStatus partner, PartnerStatus? previous)
     {
-        var isStandby = partner.Replica?.ReadOnly == true && partner.Find(ConditionReport.QuorumAvailable)?.Status != "Unknown";
+        var isStandby = partner.Replica?.ReadOnly == true && partner.Find("QuorumAvailable")?.Status != "Unknown";
         return !isStandby && !view.Replica.IsReplica
             && (previous?.MayBePromoted == true || view.Replica.Report?.State != NodeReplica.Primary);
     }

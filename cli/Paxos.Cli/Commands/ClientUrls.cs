@@ -1,7 +1,7 @@
 using Paxos.Administration.Failures;
 using Paxos.Administration.Reporting;
 
-namespace Paxos.Cli.Replicas;
+namespace Paxos.Cli.Commands;
 
 /// <summary>The URLs at which one cluster reaches another.</summary>
 internal static class ClientUrls
