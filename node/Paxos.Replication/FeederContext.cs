@@ -38,6 +38,9 @@ public sealed class FeederContext(FeederOptions options)
     /// <summary>When the replicated state was last seen to change.</summary>
     public Instant ChangedAt { get; private set; }
 
+    /// <summary>When the feeder's report was last seen to change, or else since when this process knows that it is a replica's.</summary>
+    public Instant ReportedAt { get; private set; }
+
     /// <summary>Whether a report has arrived since this process first read the state. An earlier one may be of any age.</summary>
     public bool HasSeenReport { get; private set; }
 
@@ -124,6 +127,7 @@ public sealed class FeederContext(FeederOptions options)
         PartnerSeenAt = IsPaired ? PartnerSeenAt : Now;
         HasAskedPartner |= !PairRules.IsPaired(result.State, HasSetting);
         HasSeenReport |= Known is not null && result.State.Report != State.Report;
+        ReportedAt = State.IsReplica && result.State.Report == State.Report ? ReportedAt : Now;
         if (result.State.Sequence > State.Sequence)
         {
             ChangedAt = Now;

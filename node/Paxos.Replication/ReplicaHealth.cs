@@ -61,13 +61,14 @@ public sealed record ReplicaHealth(ReplicaCondition Condition, string Sentence)
         }
 
         // A report is read up to two heartbeats after it was made. Beyond that, the silence is lag.
-        var silence = context.Now.Since(context.ChangedAt);
-        var lag = state.Report.LagMilliseconds + Math.Max(0, silence - (2 * FeederElection.HeartbeatMilliseconds));
+        var age = context.Now.Since(context.ReportedAt);
+        var lag = state.Report.LagMilliseconds + Math.Max(0, age - (2 * FeederElection.HeartbeatMilliseconds));
         if (!context.HasSeenReport && state.Report.CurrentAt > 0)
         {
             lag = Math.Max(lag, context.Date - state.Report.CurrentAt);
         }
 
+        var silence = context.Now.Since(context.ChangedAt);
         var problem = silence > 3 * election.TakeoverMilliseconds
             ? new ReplicaProblem(ReplicaCondition.NoFeeder, $"no feeder has reported for {silence / 1_000} s")
             : state.Report.Problem;

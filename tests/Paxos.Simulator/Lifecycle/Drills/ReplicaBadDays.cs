@@ -65,6 +65,9 @@ internal sealed class ReplicaBadDays(Region region, ReplicaJudge judge, ReplicaC
         region.RunUntil("another feeder", 20, () => replica.Nodes.Count == 1 || replica.Store.Revision == source.Store.Revision);
         node.IsCutOff = false;
         node.Restart(0);
+
+        // Its last report, that the source is unreachable, may still be on its way to the log.
+        region.Agenda.Run(region.CommandMilliseconds);
     }
 
     // The restored source stays behind the replica, or passes it with the same versions and other values.
