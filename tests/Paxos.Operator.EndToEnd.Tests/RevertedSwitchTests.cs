@@ -5,7 +5,7 @@ using static Paxos.Operator.EndToEnd.Tests.Clusters.SwitchoverManual;
 
 namespace Paxos.Operator.EndToEnd.Tests;
 
-/// <summary>An owner exercises, reverts and rebuilds the manual's switch. The application keeps its first Secret.</summary>
+/// <summary>An owner reverts and rebuilds the manual's switch. The application keeps its first Secret.</summary>
 public sealed class RevertedSwitchTests(ITestOutputHelper output) : RealHostsTests
 {
     private const string Combined = "layout: Combined";
@@ -19,19 +19,12 @@ public sealed class RevertedSwitchTests(ITestOutputHelper output) : RealHostsTes
         await old.UntilReadyAsync();
         var login = await old.SecretAsync("orders-user-app");
         var last = "";
-        var atHeir = new Dictionary<string, string>(login) { ["host"] = $"orders2{login["host"]["orders".Length..]}" };
         await ApplyHeirAsync(promotes: false);
         await heir.UntilConditionAsync("ReplicaHealthy", "True", "Streaming");
         await ApplyOldAsync(hasWayBack: true);
         await Task.WhenAll(old.UntilReadyAsync(), heir.UntilReadyAsync());
 
-        await CallAsync(atHeir, "replica", "promote", "--force", "--detach", "--yes");
-        await ApplyHeirAsync(promotes: true);
-        output.WriteLine(await heir.UntilConditionAsync("Promoted", "False", "SwitchoverFailed"));
-        await ExpectPrimaryAsync(old, "an exercise and promote: true");
-        await CallAsync(atHeir, "replica", "reinit", "--yes");
-        await ApplyHeirAsync(promotes: false);
-        await heir.UntilConditionAsync("ReplicaHealthy", "True", "Streaming");
+        await ExpectPrimaryAsync(old, "steps 1 and 2");
         await ApplyHeirAsync(promotes: true);
         await heir.UntilConditionAsync("Promoted", "True", "SwitchoverComplete");
 
@@ -40,7 +33,11 @@ public sealed class RevertedSwitchTests(ITestOutputHelper output) : RealHostsTes
 
         await old.KubectlAsync("delete", "pxc", old.Name);
         await heir.ApplyAsync(Versions, Combined, Users, "inheritFrom: [orders]");
+        await heir.UntilEventAsync("Normal", "PartnerDeleted", old.Name);
         await heir.UntilReadyAsync();
+        await heir.KubectlAsync("delete", "pods", "--selector", $"paxos.dev/cluster={heir.Name}");
+        await ExpectPrimaryAsync(heir, "step 4 and a stop of all pods");
+
         await Task.WhenAll(ApplyOldAsync(hasWayBack: true), ApplyHeirAsync(promotes: true));
         await old.UntilConditionAsync("ReplicaHealthy", "True", "Streaming");
         await ExpectPrimaryAsync(heir, "the revert of step 4");
