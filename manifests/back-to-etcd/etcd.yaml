@@ -9,6 +9,21 @@ spec:
   clusterIP: None
   publishNotReadyAddresses: true
 ---
+# The members talk without certificates, so nobody else may reach their peer port.
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  name: etcd
+spec:
+  podSelector:
+    matchLabels: {app: etcd}
+  ingress:
+  - ports: [{port: 2379}]
+  - ports: [{port: 2380}]
+    from:
+    - podSelector:
+        matchLabels: {app: etcd}
+---
 apiVersion: apps/v1
 kind: StatefulSet
 metadata:

@@ -14,6 +14,9 @@ internal sealed partial class Catalogue
 {
     private const string DebSettings = "build/deb/node.yaml";
 
+    // It starts etcd itself, and no node of this store.
+    private const string WayBackToEtcd = "manifests/back-to-etcd/etcd.yaml";
+
     private static readonly string[] SampleFolders = ["manifests", "manifests/samples", "swarm"];
     private static readonly string[] PageFolders = ["docs", "charts", "build/archive", "samples"];
 
@@ -146,7 +149,7 @@ internal sealed partial class Catalogue
         {
             found[stack] = found[$"{resource} on Swarm"];
         }
-        else if (!UsesOnlyFiles(page, command))
+        else if (words is not ["kubectl", "apply", "-f", WayBackToEtcd] && !UsesOnlyFiles(page, command))
         {
             AddUnknown($"{page}: {command}");
         }
