@@ -79,6 +79,8 @@ jobs:
             digest=$(skopeo inspect --raw "docker://$image:${GITHUB_REF_NAME#v}" | sha256sum)
             echo "${digest%% *}  $image" >> subjects
           done
+      # GitHub refuses attestations of private repositories on most plans, and the release is published by now.
       - uses: actions/attest@1e69f48acb82d1966a394da916b4c1698aa569d6  # v4.2.2
+        if: ${{ !github.event.repository.private }}
         with:
           subject-checksums: subjects

@@ -33,9 +33,10 @@ make_deb() {
   install -D -t "$folder/DEBIAN" "$root"/build/deb/{postinst,prerm,postrm}
   echo /etc/paxos/node.yaml > "$folder/DEBIAN/conffiles"
   (cd "$folder" && find lib usr -type f -print0 | LC_ALL=C sort -z | xargs -0 md5sum > DEBIAN/md5sums)
+  # dpkg sorts 1.0-beta after 1.0, and 1.0~beta before it.
   cat > "$folder/DEBIAN/control" << CONTROL
 Package: paxos-node
-Version: $VERSION
+Version: ${VERSION/-/\~}
 Architecture: $architecture
 Maintainer: $AUTHORS <${DEBEMAIL:-maintainers@paxos.invalid}>
 Installed-Size: $(du --summarize --apparent-size --block-size 1024 "$folder" | cut -f 1)
