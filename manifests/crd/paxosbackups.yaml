@@ -124,8 +124,12 @@ spec:
                 description: "When the backup last passed verification."
                 type: string
                 format: date-time
+              observedGeneration:
+                description: "The metadata.generation that this status is based on; -1 until the operator has seen the resource."
+                type: integer
+                format: int64
               conditions:
-                description: "The conditions Complete and Failed, as in a Job, and Progressing until one of them is true."
+                description: "The conditions Complete and Failed, as in a Job, and Progressing until one of them is true. Reconciling and Stalled say the same to Flux and Helm."
                 type: array
                 maxItems: 8
                 x-kubernetes-list-type: map
@@ -165,5 +169,6 @@ spec:
                       type: string
                       format: date-time
             default:
+              observedGeneration: -1
               phase: Pending
               message: "Waiting for the PaxosCluster named in spec.cluster. It must be running and have spec.backup."

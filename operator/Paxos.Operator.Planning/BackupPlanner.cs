@@ -27,6 +27,9 @@ public static class BackupPlanner
     private const string Complete = "Complete";
     private const string Progressing = "Progressing";
 
+    // The spec of a PaxosBackup cannot change.
+    private const long Generation = 1;
+
     /// <summary>A backup fails when the archive cannot be used for so long. A restart of the learners takes less.</summary>
     private static readonly TimeSpan BlockedTimeout = TimeSpan.FromMinutes(10);
 
@@ -75,16 +78,21 @@ public static class BackupPlanner
         var reason = status.Phase ?? Pending;
         var message = status.Message ?? "";
 
-        // The spec of a PaxosBackup cannot change, so it has one generation.
-        var conditions = new ConditionList(previous, generation: 1, archive.ListedAt);
+        var conditions = new ConditionList(previous, Generation, archive.ListedAt);
         conditions.Add(Complete, status.Phase is Completed or Expired, reason, message);
         conditions.Add(Failed, status.Phase == Failed, reason, message);
         if (IsWaiting(backup))
         {
             conditions.Add(Progressing, archive.Obstacle is null, archive.Obstacle is null ? reason : "ArchiveUnavailable", message);
+            conditions.Add(ConditionReport.Reconciling, true, reason, message);
+        }
+        else if (status.Phase == Failed)
+        {
+            conditions.Add(ConditionReport.Stalled, true, reason, message);
         }
 
-        return backup with { Status = status with { Conditions = conditions.All.SequenceEqual(previous) ? previous : conditions.All } };
+        var all = conditions.All.SequenceEqual(previous) ? previous : conditions.All;
+        return backup with { Status = status with { ObservedGeneration = Generation, Conditions = all } };
     }
 
     private static string? FindFailure(PaxosBackupStatus status, ArchiveListing archive)

@@ -34,7 +34,8 @@ public static class ManagingOperator
     /// <summary>An operator reconciles each cluster at least once a minute, but its pod may be moving to another host.</summary>
     private static readonly TimeSpan ConfirmationTimeout = TimeSpan.FromMinutes(5);
 
-    private static readonly TimeSpan ConfirmationInterval = TimeSpan.FromMinutes(30);
+    /// <summary>Each request costs two writes of the status. Until the next one, nobody notices that the manager was uninstalled.</summary>
+    private static readonly TimeSpan ConfirmationInterval = TimeSpan.FromMinutes(2);
 
     /// <summary>Returns the managing operator from the status; null if there is none.</summary>
     public static string? FromStatus(string? keptBy) => string.IsNullOrEmpty(keptBy) ? null : keptBy.Split(RequestSuffix)[0];

@@ -42,6 +42,7 @@ internal static class BackupDefinition
         var status = DefinitionSchema.Build(ObjectSchema.Of(typeof(PaxosBackupStatus)), "The backup's observed state.", "status");
         status["default"] = new JsonObject
         {
+            ["observedGeneration"] = -1,
             ["phase"] = PaxosBackupStatus.Pending,
             ["message"] = "Waiting for the PaxosCluster named in spec.cluster. It must be running and have spec.backup.",
         };

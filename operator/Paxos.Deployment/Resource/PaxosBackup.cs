@@ -69,6 +69,13 @@ public sealed record PaxosBackupStatus
     [Field("When the backup last passed verification.")]
     public DateTimeOffset? Verified { get; init; }
 
-    [Field("The conditions Complete and Failed, as in a Job, and Progressing until one of them is true.", Key = "type", ItemsMax = 8)]
+    [Field("The metadata.generation that this status is based on; -1 until the operator has seen the resource.")]
+    public long? ObservedGeneration { get; init; }
+
+    [Field(
+        "The conditions Complete and Failed, as in a Job, and Progressing until one of them is true. Reconciling and Stalled say the same "
+            + "to Flux and Helm.",
+        Key = "type",
+        ItemsMax = 8)]
     public IReadOnlyList<StatusCondition>? Conditions { get; init; }
 }

@@ -14,6 +14,9 @@ internal sealed class VolumeResize(V1PersistentVolumeClaim? claim, V1Pod? pod)
     /// <summary>Whether the kubelet has failed. It tries again before each mount, so a new pod would not start.</summary>
     public bool FailsOnHost => FindError("Node") is not null;
 
+    /// <summary>A claim also has conditions that tell of no expansion, such as Unused.</summary>
+    public bool HasBegun => Find("Resizing") is not null || AwaitsFileSystem || Error is not null;
+
     public bool AwaitsFileSystem => Pending is not null;
 
     /// <summary>Whether the pod is newer than the larger disk, so that another restart cannot help.</summary>

@@ -61,6 +61,10 @@ public static class ConditionReport
         && condition.Type is Stalled or Degraded or QuorumAvailable or Paused or CertificatesValid
             or ArchiveConditions.Healthy or ArchiveConditions.Verified or ArchiveConditions.BootstrapIgnored or ReplicaConditions.Healthy;
 
+    /// <summary>The conditions without one that only repeats Promoted for programs.</summary>
+    public static IEnumerable<StatusCondition> ListForPeople(ClusterStatus status) => status.Conditions
+        .Where(it => it.Type is not (Reconciling or Stalled) || it.Reason != status.Find(PromotedCondition.Type)?.Reason);
+
     internal static IReadOnlyList<StatusCondition> Build(ClusterView view, Plan plan)
     {
         var conditions = new ConditionList(view.Cluster.Status.Conditions, view.Cluster.Metadata.Generation, view.Now);
@@ -83,6 +87,15 @@ public static class ConditionReport
         if (overdue.Count > 0)
         {
             conditions.Add(Stalled, true, overdue[0].Reason, Summarize(overdue, ""));
+        }
+        else if (plan.Promoted is { Reason: PromotedCondition.Failed } failed)
+        {
+            // Flux and Helm read no condition of our own, and would count the switchover as done.
+            conditions.Add(Stalled, true, failed.Reason, failed.Message);
+        }
+        else if (plan.Promoted is { } open && PromotedCondition.IsOpen(open))
+        {
+            conditions.Add(Reconciling, true, open.Reason, open.Message);
         }
         else if (!plan.IsSettled && !view.Cluster.Spec.Paused)
         {

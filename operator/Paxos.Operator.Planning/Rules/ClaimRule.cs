@@ -84,7 +84,7 @@ internal static class ClaimRule
         }
         else if (Claims.CapacityOf(claim) is { } capacity && capacity.ToDecimal() < size.ToDecimal())
         {
-            var hasBegun = claim.Status.Conditions is [_, ..];
+            var hasBegun = new VolumeResize(claim, pod: null).HasBegun;
             var progress = !hasBegun
                 ? $"The storage class '{currentClass}' has not begun to expand it."
                 : $"kubectl describe pvc {claim.Metadata.Name} shows the progress.";

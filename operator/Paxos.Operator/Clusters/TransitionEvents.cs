@@ -43,7 +43,7 @@ internal sealed class TransitionEvents(EventRecorder events)
     public async Task PublishChangesAsync(
         ClusterResource entity, ClusterStatus before, ClusterStatus after, CancellationToken cancellationToken)
     {
-        foreach (var condition in after.Conditions)
+        foreach (var condition in ConditionReport.ListForPeople(after))
         {
             var previous = before.Conditions.FirstOrDefault(other => other.Type == condition.Type);
             if (previous?.Status != condition.Status || previous.Reason != condition.Reason)

@@ -49,7 +49,10 @@ public sealed class BackupPlannerTests
 
         var failed = Plan(waiting, archive with { ListedAt = archive.ListedAt.AddMinutes(minutes) });
 
-        Assert.Equal(["Complete False", "Failed True"], failed[0].Status.Conditions!.Select(one => $"{one.Type} {one.Status}"));
+        Assert.Contains(waiting[0].Status.Conditions!, one => one is { Type: "Reconciling", Status: "True" });
+        Assert.Equal(
+            ["Complete False", "Failed True", "Stalled True"], failed[0].Status.Conditions!.Select(it => $"{it.Type} {it.Status}"));
+        Assert.Equal(1, failed[0].Status.ObservedGeneration);
         Assert.StartsWith(message, failed[0].Status.Message, StringComparison.Ordinal);
         Assert.Null(BackupPlanner.FindRequest(failed, "a"));
         Assert.Equal(failed[0], Plan(failed, Listing(12))[0]);

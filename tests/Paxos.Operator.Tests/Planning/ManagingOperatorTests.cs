@@ -19,7 +19,7 @@ public sealed class ManagingOperatorTests
         Assert.Equal((ManagementStep.Manage, null), ManagingOperator.Decide(Second, keptBy, null, Start));
 
     [Fact]
-    public void While_the_first_operator_responds_the_second_is_on_standby_and_rarely_requests_a_confirmation()
+    public void While_the_first_operator_responds_the_second_is_on_standby_and_requests_a_confirmation_every_few_minutes()
     {
         var keptBy = First;
         var questions = 0;
@@ -36,21 +36,23 @@ public sealed class ManagingOperatorTests
             }
         }
 
-        Assert.InRange(questions, 24, 50);
+        Assert.InRange(questions, 24 * 60 / 4, 24 * 60 / 2);
     }
 
-    [Fact]
-    public void When_the_first_operator_does_not_respond_the_second_takes_over_after_five_minutes()
+    [Theory]
+    [InlineData(false, 5)]
+    [InlineData(true, 7)]
+    public void When_the_first_operator_does_not_respond_the_second_takes_over_within_minutes(bool hasJustConfirmed, int minutes)
     {
         var keptBy = First;
-        ConfirmationState? seen = null;
+        var seen = hasJustConfirmed ? new ConfirmationState(IsPending: false, Start) : null;
         for (var minute = 0; ; minute++)
         {
             (var step, seen) = ManagingOperator.Decide(Second, keptBy, seen, Start + TimeSpan.FromMinutes(minute));
             keptBy = step == ManagementStep.RequestConfirmation ? ManagingOperator.WithConfirmationRequest(keptBy, Second) : keptBy;
             if (step == ManagementStep.Manage)
             {
-                Assert.InRange(minute, 5, 6);
+                Assert.Equal(minutes, minute);
                 break;
             }
         }

@@ -58,7 +58,8 @@ internal sealed class SimulatedVolumes
             Assert.True(size > Claims.CapacityOf(before)!.ToDecimal(), $"{claim.Name()} must request more than its capacity.");
             string[] types = Expansion switch
             {
-                Expansion.Online or Expansion.Ignored => [],
+                Expansion.Online => [],
+                Expansion.Ignored => ["Unused"],
                 Expansion.Infeasible => ["Resizing", "ControllerResizeError"],
                 Expansion.FailsOnHost => ["FileSystemResizePending", "NodeResizeError"],
                 _ => ["FileSystemResizePending"],

@@ -5,6 +5,7 @@ using Paxos.Deployment.Validation;
 using Paxos.Operator.Planning.Actions;
 using Paxos.Operator.Planning.Observing;
 using Paxos.Operator.Planning.Reporting;
+using Paxos.Operator.Planning.Switching;
 
 namespace Paxos.Operator.Tests.Planning;
 
@@ -22,6 +23,14 @@ internal static partial class StatusProperties
         {
             CheckFields(cluster.Spec, $"{message} {NextSteps.For(cluster, reason, message)}");
             CheckObjects(simulation, plan, message);
+        }
+
+        // Flux and Helm take a resource without these two conditions for done.
+        if (cluster.Status.Find(PromotedCondition.Type) is { } promoted
+            && (PromotedCondition.IsOpen(promoted) || promoted.Reason == PromotedCondition.Failed))
+        {
+            var stalled = cluster.Status.Find(ConditionReport.Stalled);
+            Assert.NotNull(promoted.Reason == PromotedCondition.Failed ? stalled : stalled ?? cluster.Status.Find("Reconciling"));
         }
 
         // A stuck step is Degraded, and a condition quotes it.
