@@ -38,7 +38,7 @@ internal sealed class SnapshotStart(RolloutContext context, DockerCli docker, St
     public async Task<IReadOnlyList<StackService>> RunAsync(
         StackPlan stack, string image, FileStream snapshot, CancellationToken cancellationToken)
     {
-        var change = new StackChange(docker, new StackDifference(stack, [], hosts), image);
+        var change = new StackChange(docker, new StackDifference(stack, [], hosts, record: null), image);
         await change.DeployAsync(change.Difference.Added, cancellationToken);
         var learner = stack.Services.First(plan => plan.Roles.Contains(NodeNames.Learner)).Name;
         var attempts = 0;

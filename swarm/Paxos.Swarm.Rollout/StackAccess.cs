@@ -1,4 +1,5 @@
 using Paxos.Administration.Failures;
+using Paxos.Administration.Reporting;
 using Paxos.Administration.Security;
 using Paxos.Administration.Tls;
 using Paxos.Swarm.Rollout.Docker;
@@ -17,7 +18,8 @@ public sealed class StackAccess(string stack, AccessOptions options, string file
 
     public string Resource => file;
 
-    /// <summary>The TLS folder from the option, else the one in the services' labels if it exists, else the default.</summary>
+    /// <summary>The TLS folder from the option, else the one beside the resource, else the one in the services' labels.</summary>
+    /// <exception cref="CommandFailure">The last two both exist, and differ.</exception>
     public TlsFolder FindFolder(IReadOnlyList<StackService> services)
     {
         if (options.Folder is "")
@@ -25,9 +27,7 @@ public sealed class StackAccess(string stack, AccessOptions options, string file
             throw CommandFailure.Usage("--tls-folder must name a folder. It is empty.");
         }
 
-        var path = options.Folder ?? ListLabelled(services).FirstOrDefault(Directory.Exists)
-            ?? Path.Combine(Path.GetDirectoryName(file) ?? "", $"{stack}.tls");
-        return folder ??= new TlsFolder(Path.TrimEndingDirectorySeparator(Path.GetFullPath(path)), TimeProvider.System);
+        return folder ??= options.Folder is { } given ? Open(given) : Choose(ListLabelled(services).FirstOrDefault(Directory.Exists));
     }
 
     /// <exception cref="CommandFailure">Services have certificates, and there is no folder: new CAs would cut them off.</exception>
@@ -47,6 +47,23 @@ public sealed class StackAccess(string stack, AccessOptions options, string file
         ? new(tls)
         : new(Credentials: options.Credentials);
 
+    private static TlsFolder Open(string path) => new(Path.TrimEndingDirectorySeparator(Path.GetFullPath(path)), TimeProvider.System);
+
     private static IEnumerable<string> ListLabelled(IReadOnlyList<StackService> services) =>
         services.Select(service => CertificateLabels.Of(service)?.Folder).OfType<string>();
+
+    // In a second checkout, either folder may have an edit that was not deployed yet.
+    private TlsFolder Choose(string? labelled)
+    {
+        var beside = Open(Path.Combine(Path.GetDirectoryName(file) ?? "", $"{stack}.tls"));
+        var last = labelled is null ? beside : Open(labelled);
+        if (file == "-" || !beside.Exists || last.Root == beside.Root)
+        {
+            return last;
+        }
+
+        return FolderDigest.Of(beside) == FolderDigest.Of(last) ? beside : throw CommandFailure.Rejected(
+            $"'{beside.Root}' has other certificates or passwords than '{PrintableText.FromText(last.Root)}', from which the stack "
+            + $"'{stack}' was deployed last. Nothing was changed. Name the folder to deploy with --tls-folder.");
+    }
 }

@@ -116,20 +116,10 @@ internal sealed class StackCertificates(
             return null;
         }
 
-        var passwords = Path.Combine(folder.Root, StackUsers.Folder);
-        var authorities = folder.Authorities.Where(authority => File.Exists(authority.TrustFile)).ToList();
-        var files = folder.Pairs.Select(pair => pair.KeyFile).Concat(authorities.Select(authority => authority.TrustFile))
-            .Concat([folder.WebPasswordFile, Path.Combine(folder.Root, StackUsers.RootFile)])
-            .Concat(Directory.Exists(passwords) ? Directory.EnumerateFiles(passwords) : []);
-        using var hash = IncrementalHash.CreateHash(HashAlgorithmName.SHA256);
-        foreach (var file in files.Where(File.Exists).Order(StringComparer.Ordinal))
-        {
-            hash.AppendData(Encoding.UTF8.GetBytes($"{Path.GetFileName(file)}\0{SecretFile.Read("The file", file).Text}\0"));
-        }
-
+        var authorities = folder.Authorities.Where(authority => File.Exists(authority.TrustFile));
         var text = File.Exists(GenerationFile) ? SecretFile.Read("The file", GenerationFile).Text.Trim() : "0";
         return int.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var generation)
-            ? new(generation, Convert.ToHexStringLower(hash.GetHashAndReset()),
+            ? new(generation, FolderDigest.Of(folder),
                 CertificateLabels.Fingerprints(authorities.SelectMany(authority => authority.Trusted)))
             : throw CommandFailure.Usage($"'{GenerationFile}' must have one whole number. Restore it, or remove it.");
     }

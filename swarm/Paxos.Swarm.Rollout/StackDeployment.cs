@@ -164,12 +164,21 @@ public sealed class StackDeployment(
         string image, IReadOnlyList<StackService> services, SwarmHosts hosts, CancellationToken cancellationToken)
     {
         var pinned = await new ImageResolver(context.Reporter, docker, hosts).ResolveAsync(image, cancellationToken);
+        var upgrade = $"paxosctl swarm upgrade --stack {Name} --image {image}";
+
+        // Only a swarm of one host pins ids, and a manager that has joined since does not have those images.
+        if (hosts.All is [_] && await new PinnedBuilds(docker, Name).KeepAsync(services, pinned, cancellationToken) is [_, ..] lost)
+        {
+            throw CommandFailure.Rejected($"This host no longer has the build of {string.Join(", ", lost.Select(it => it.Node))}, so they "
+                + $"could not restart. No service was changed. Install the present build first: {upgrade}");
+        }
+
         if (ImageName.IsPinned(pinned)
             && services.Any(service => ImageName.IsPinned(service.Image) && !ImageName.IsSame(service.Image, pinned)))
         {
             context.Reporter.Warn(
                 $"{image} now points to a different build; the nodes keep running the old one. To upgrade the nodes to the new build: "
-                + $"paxosctl swarm upgrade --stack {Name} --image {image}");
+                + upgrade);
         }
 
         return pinned;

@@ -24,6 +24,7 @@ internal sealed class StackObserver(RolloutContext context, DockerCli docker, Pa
         var network = $"{name}_{ComposeFile.Network}";
         var observed = new StackObservation(services, hosts, await records.ReadAsync(cancellationToken))
         {
+            Now = DateTimeOffset.UtcNow,
             LoggingDriver = await docker.LoggingDriverAsync(cancellationToken),
             EngineMajor = await docker.MajorVersionAsync(cancellationToken),
             NetworkOptions = (await ListAsync("network", cancellationToken)).Contains(network)

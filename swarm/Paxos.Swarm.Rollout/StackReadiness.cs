@@ -109,7 +109,8 @@ internal sealed class StackReadiness(RolloutContext context, DockerCli docker, s
             var reason = health.Serves switch
             {
                 _ when !service.Task.Runs => service.Task.Error.Length > 0 ? service.Task.Error : $"its task is {service.Task.State}",
-                _ when HasWebPort(service) => await ProbeAsync(service, hosts, cancellationToken),
+                _ when HasWebPort(service) =>
+                    await ProbeAsync(service, hosts, cancellationToken) is { } failure && !await IsReadyAsync(service) ? failure : null,
                 Serving.Unknown => null,
                 Serving.Silent => health.Reason,
                 _ => await members.ReadNodeAsync(service, cancellationToken) is { IsReady: not true } node ? node.Reason : null,
@@ -118,6 +119,10 @@ internal sealed class StackReadiness(RolloutContext context, DockerCli docker, s
         }
 
         return (health, reasons);
+
+        // This machine may have no way to a published port.
+        async Task<bool> IsReadyAsync(StackService service) =>
+            health.Serves == Serving.Yes && await members.ReadNodeAsync(service, cancellationToken) is { IsReady: true };
     }
 
     // Swarm finds no host for a moment during each restart too, while the former container has the ports.

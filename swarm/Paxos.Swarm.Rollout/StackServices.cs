@@ -43,8 +43,11 @@ internal sealed class StackServices(
         return await new StackReadiness(context, docker, stack.Cluster, access)
             .WaitAsync(observed.Hosts, timeout, isReconciled ? null : ReconcileMembershipAsync, cancellationToken);
 
-        async Task<StackChange> CompareAsync() =>
-            new(docker, new(stack, await StackState.ReadAsync(docker, stack.Cluster, cancellationToken), observed.Hosts), image);
+        async Task<StackChange> CompareAsync()
+        {
+            var services = await StackState.ReadAsync(docker, stack.Cluster, cancellationToken);
+            return new(docker, new(stack, services, observed.Hosts, observed.Record), image);
+        }
 
         async Task ReconcileMembershipAsync() =>
             await new StackAcceptors(context, docker, await CompareAsync(), wait)

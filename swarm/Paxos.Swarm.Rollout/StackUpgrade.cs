@@ -29,6 +29,7 @@ public sealed class StackUpgrade(RolloutContext context, DockerCli docker, strin
         }
 
         pinnedImage = await new ImageResolver(context.Reporter, docker, hosts).ResolveAsync(image, cancellationToken);
+        await new PinnedBuilds(docker, stack).KeepAsync(services, pinnedImage, cancellationToken);
         return await new RollingUpdate(context, docker, stack, access, this, allowDowntime).RunAsync(timeout, cancellationToken);
     }
 

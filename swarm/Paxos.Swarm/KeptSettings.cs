@@ -1,4 +1,3 @@
-using System.Globalization;
 using System.Text.Json.Nodes;
 using Paxos.Deployment.Nodes;
 
@@ -59,9 +58,8 @@ public static class KeptSettings
     public static ServicePlan With(this ServicePlan service, string variable, string value) =>
         service with { Environment = new OrderedDictionary<string, string>(service.Environment) { [variable] = value } };
 
-    /// <summary>The number of recoveries in the name of a running service's volume.</summary>
-    public static int RecoveriesOf(JsonNode running) => SourceOf(running)?.Split('_')[^1].Split('-') is [_, var word, ..]
-        && int.TryParse(word.Replace("recovery", ""), CultureInfo.InvariantCulture, out var number) ? number : 0;
+    /// <summary>The number of the recovery in the name of a running service's volume.</summary>
+    public static long RecoveryOf(JsonNode running) => RecoveryName.OfVolume(SourceOf(running));
 
     public static string? VariableOf(JsonNode spec, string name) => ListOf(spec, "Env")
         .Select(variable => ((string)variable!).Split('=', 2)).FirstOrDefault(variable => variable[0] == name)?[^1];

@@ -51,10 +51,10 @@ public sealed record ServicePlan
     /// <summary>Whether it also has its <see cref="ServiceAlias"/>.</summary>
     public bool HasAlias => Roles.Contains(NodeNames.Client);
 
-    /// <summary>How often the stack has begun a new cluster on new volumes.</summary>
-    public int Recoveries { get; init; }
+    /// <summary>See <see cref="RecoveryName"/>.</summary>
+    public long Recovery { get; init; }
 
-    public string FirstVolume => Recoveries == 0 ? Name : $"{Name}-recovery{Recoveries}";
+    public string FirstVolume => Recovery == 0 ? Name : $"{Name}-{RecoveryName.Of(Recovery)}";
 
     /// <summary>The volume's name within the stack. It is the first one, unless the node rejoined with a new volume.</summary>
     public string Volume { get => field ?? FirstVolume; init; }

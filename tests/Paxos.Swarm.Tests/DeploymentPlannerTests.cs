@@ -13,6 +13,8 @@ public sealed class DeploymentPlannerTests
 {
     private static readonly DeploymentOptions Usual = new(AllowsDowntime: false);
     private static readonly DeploymentOptions FromSnapshot = Usual with { Recovery = RecoverySource.Snapshot, Snapshot = "upload" };
+    private static readonly DeploymentOptions FromNothing = Usual with { Recovery = RecoverySource.Empty };
+    private static readonly ClusterHealth NoWay = new(Rollout.Planning.Serving.Unknown, "no way leads to a node");
     private static readonly CredentialsRecord NewFolder = new(Generation: 0, "first", ["ca"]);
 
     private SimulatedSwarm swarm = new();
@@ -44,7 +46,7 @@ public sealed class DeploymentPlannerTests
 
         Assert.Null(TryDeploy(On("123", "12")));
         Assert.Null(swarm.Serving);
-        Assert.Null(TryDeploy(On("123", "12"), Usual with { Recovery = RecoverySource.Empty }));
+        Assert.Null(TryDeploy(On("123", "12"), FromNothing));
 
         Assert.NotEqual(store, swarm.Serving ?? store);
     }
@@ -84,6 +86,81 @@ public sealed class DeploymentPlannerTests
     [Theory]
     [InlineData(false)]
     [InlineData(true)]
+    public void A_store_that_cannot_be_asked_is_replaced_only_if_Swarm_knows_that_too_few_nodes_run(bool isSilent)
+    {
+        var store = Start(On("123", "12"));
+        swarm.Unasked = isSilent ? NoWay with { Serves = Rollout.Planning.Serving.Silent } : NoWay;
+        swarm.Down.Add("n3");
+        Assert.Contains("'paxos' may serve", TryDeploy(On("144", "14"), FromNothing), StringComparison.Ordinal);
+        Assert.Equal(store, swarm.Serving);
+
+        swarm.Down.Add("n2");
+
+        Assert.Null(TryDeploy(On("144", "14"), FromNothing));
+    }
+
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public void Hosts_that_were_renamed_keep_their_disks(bool removesStack)
+    {
+        var store = Start(On("123", "12"));
+        swarm.Rename("n1", "n5");
+        swarm.Rename("n2", "n6");
+        if (removesStack)
+        {
+            swarm.RemoveStack();
+        }
+
+        Assert.Null(TryDeploy(On("563", "56")));
+
+        Assert.Equal(store, swarm.Serving);
+    }
+
+    [Fact]
+    public void Volumes_that_do_not_exist_form_no_empty_store()
+    {
+        Start(On("123", "12"));
+        swarm.RemoveStack();
+
+        Assert.Null(TryDeploy(On("123", "12"), Usual with { Recovery = RecoverySource.Volumes, Volumes = 7 }));
+        swarm.RemoveStack();
+        Assert.Null(TryDeploy(On("123", "12")));
+
+        Assert.Null(swarm.Serving);
+    }
+
+    [Theory]
+    [MemberData(nameof(Seeds))]
+    public void After_recoveries_reverts_and_lost_swarms_only_the_store_that_was_chosen_last_serves(int seed)
+    {
+        var random = new Random(seed);
+        swarm = new(seed % 2 == 0 ? NodeLayout.Combined : NodeLayout.Separate) { Manager = "n1" };
+        var file = On("123", "12", seed % 2 == 0 ? NodeLayout.Combined : NodeLayout.Separate);
+        var stores = new Dictionary<long, string> { [0] = Start(file) };
+        var chosen = 0L;
+        for (var step = 0; step < 30; step++)
+        {
+            Action[] events = [swarm.RemoveStack, swarm.LoseSwarm, () => swarm.Unasked = NoWay, () => swarm.Unasked = null];
+            events[random.Next(events.Length)]();
+            var earlier = Usual with { Recovery = RecoverySource.Volumes, Volumes = stores.Keys.ElementAt(random.Next(stores.Count)) };
+            var options = new[] { Usual, Usual, FromNothing, earlier }[random.Next(4)];
+            var served = swarm.Serving;
+            var refusal = TryDeploy(file, options);
+            if (refusal is null && options.Recovery is not null)
+            {
+                Assert.True(served is null, $"Step {step} has replaced a store that served.");
+                chosen = swarm.Record!.Recovery;
+                Assert.True(options == earlier || (!stores.ContainsValue(swarm.Serving!) && stores.TryAdd(chosen, swarm.Serving!)));
+            }
+
+            Assert.Equal(stores[chosen], refusal is null ? swarm.Serving : swarm.Serving ?? stores[chosen]);
+        }
+    }
+
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
     public void No_deployment_makes_an_interrupted_recovery_serve_before_it_has_its_snapshot(bool removesStack)
     {
         Assert.Null(TryDeploy(At("123", "12"), FromSnapshot));
@@ -95,8 +172,9 @@ public sealed class DeploymentPlannerTests
         TryDeploy(At("123", "12"));
 
         Assert.Equal((null, true), (swarm.Serving, swarm.AwaitsSnapshot));
+        var first = swarm.Record!.Recovery;
         Assert.Null(TryDeploy(At("123", "12"), FromSnapshot));
-        Assert.Equal(2, swarm.Record!.Recoveries);
+        Assert.NotEqual(first, swarm.Record!.Recovery);
     }
 
     // Applications may have written since.

@@ -5,6 +5,7 @@ using Paxos.Deployment.Resource;
 using Paxos.Node.Protos;
 using Paxos.Swarm.Rollout.Docker;
 using Paxos.Swarm.Rollout.Planning;
+using Verdict = Paxos.Swarm.Rollout.Planning.Serving;
 
 namespace Paxos.Swarm.Tests;
 
@@ -19,12 +20,20 @@ internal sealed class SimulatedSwarm(NodeLayout layout = NodeLayout.Separate)
     private readonly Dictionary<string, int> joins = HostNames.ToDictionary(name => name, _ => 0);
     private readonly Dictionary<(string Host, string Volume), string> volumes = [];
     private readonly Dictionary<string, Dictionary<string, (string Host, string Volume)>> members = [];
+    private readonly Dictionary<string, string> renamed = [];
     private IReadOnlyList<ServicePlan> plans = [];
+    private DateTimeOffset now = DateTimeOffset.UnixEpoch.AddYears(57);
     private CredentialsRecord? deployed;
 
     public HashSet<string> Down { get; } = [];
 
     public StackRecord? Record { get; private set; }
+
+    /// <summary>The host that runs paxosctl; null for one without nodes.</summary>
+    public string? Manager { get; set; }
+
+    /// <summary>What paxosctl learns in place of the store's health; null if it reaches the nodes.</summary>
+    public ClusterHealth? Unasked { get; set; }
 
     /// <summary>The store that serves; null if none does.</summary>
     public string? Serving => Led is { } store && Running(NodeNames.Learner).Any(plan => StoreIn(plan) == store) ? store : null;
@@ -47,10 +56,13 @@ internal sealed class SimulatedSwarm(NodeLayout layout = NodeLayout.Separate)
     private string? Led => members.FirstOrDefault(store => Running(NodeNames.Acceptor)
         .Count(plan => store.Value.GetValueOrDefault(plan.Name) == DiskOf(plan) && StoreIn(plan) == store.Key) > store.Value.Count / 2).Key;
 
-    // The last host carries every label, and the manager has no node.
+    // The last host carries every label.
     private SwarmHosts Hosts => new(
-        [.. HostNames.Select(name => new SwarmHost($"{name}-{joins[name]}", name, "", !Down.Contains(name), true, LabelsOf(name)))],
-        LocalId: "manager");
+        [
+            .. HostNames.Select(name =>
+                new SwarmHost(IdOf(name), renamed.GetValueOrDefault(name, name), "", !Down.Contains(name), true, LabelsOf(name))),
+        ],
+        LocalId: Manager is null ? "manager" : IdOf(Manager));
 
     /// <summary>Whether all learners have an uploaded file as their restore source.</summary>
     public bool AwaitsSnapshot => plans.Count > 0 && plans.Where(plan => plan.Roles.Contains(NodeNames.Learner))
@@ -63,6 +75,15 @@ internal sealed class SimulatedSwarm(NodeLayout layout = NodeLayout.Separate)
     public void RecordPartialStore() => Record = Record! with { IsRestoring = true };
 
     public void RemoveStack() => plans = [];
+
+    /// <summary>The hosts form a new swarm, and keep their volumes.</summary>
+    public void LoseSwarm()
+    {
+        (plans, Record) = ([], null);
+        Array.ForEach(HostNames, name => joins[name]++);
+    }
+
+    public void Rename(string host, string name) => renamed[host] = name;
 
     /// <summary>Replaces the image of every service, as <c>swarm upgrade</c> does.</summary>
     public void Upgrade(string version) => plans =
@@ -91,13 +112,14 @@ internal sealed class SimulatedSwarm(NodeLayout layout = NodeLayout.Separate)
     /// <exception cref="CommandFailure">The planner refuses.</exception>
     public int Deploy(PaxosCluster cluster, DeploymentOptions options, CredentialsRecord folder, int changesMax = int.MaxValue)
     {
+        now += TimeSpan.FromMinutes(1);
         var observed = Observe();
         var planner = new DeploymentPlanner(cluster, observed, options);
         var secured = planner.Stack with { Services = [.. planner.Stack.Services.Select(plan => Secure(plan, planner.Stage))] };
         var plan = planner.Plan(planner.NeedsFolder ? new("folder", folder, [], secured) : null, DateTimeOffset.UnixEpoch);
         Record = planner.NeedsFolder ? plan.Record with { Credentials = deployed = folder.Succeed(plan.Record.Credentials) } : plan.Record;
 
-        var difference = new StackDifference(plan.Stack, planner.Kept, Hosts);
+        var difference = new StackDifference(plan.Stack, planner.Kept, Hosts, observed.Record);
         var (led, source) = options.Recovery is null ? (Led, Serving) : (null, null);
         var security = Record.Security;
         Record = Record with { Security = plan.Steps.OfType<SaveRecord>().Single().Former ?? security };
@@ -165,12 +187,11 @@ internal sealed class SimulatedSwarm(NodeLayout layout = NodeLayout.Separate)
     {
         var services = plans.Select(plan =>
         {
-            var host = Hosts.All.First(it => it.Name == HostOf(plan));
-            var task = host.IsUp ? new("task", host.Id, plan.Image, "Running", "", 0) : TaskState.None;
+            var task = IsUp(plan) ? new("task", IdOf(HostOf(plan)), plan.Image, "Running", "", 0) : TaskState.None;
             var ports = plan.Ports.ToDictionary(port => port.Target, port => port.Published);
             return new StackService(plan.Name, plan.Name, plan.Role, plan.Image, DockerServiceSpec.FromPlan(plan), ports, task, false);
         });
-        var state = Led is not { } store ? null : new AcceptorsState
+        var state = Unasked is not null || Led is not { } store ? null : new AcceptorsState
         {
             Names = { members[store].Keys },
             Disks =
@@ -186,19 +207,25 @@ internal sealed class SimulatedSwarm(NodeLayout layout = NodeLayout.Separate)
             LoggingDriver = ComposeFile.LogDriver,
             EngineMajor = 20,
             Secrets = ["orders-key", "orders-s3", "old-s3", "s3-ca", "old-ca", "etcd-ca", "etcd-client", "etcd-user"],
-            Health = new(Serving is null ? Rollout.Planning.Serving.No : Rollout.Planning.Serving.Yes, "as simulated", Led),
+            Now = now,
+            LocalVolumes = [.. volumes.Keys.Where(disk => disk.Host == Manager).Select(disk => $"paxos_{disk.Volume}")],
+            Health = Unasked ?? new(Serving is null ? Verdict.No : Verdict.Yes, "as simulated", Led),
             Leader = new(state, CommandFailure.Unreachable("No leader responds.")),
             PlainConnections = plans.ToDictionary(plan => plan.Name, _ => 0),
         };
     }
 
-    // Nodes without a disk are spread over the hosts that are up.
-    private string HostOf(ServicePlan plan) => plan.HasDisk ? Hosts.HolderOf(plan.Constraints)!.Name
+    private string IdOf(string host) => $"{host}-{joins[host]}";
+
+    private bool IsUp(ServicePlan plan) => HostOf(plan) is { Length: > 0 } host && !Down.Contains(host);
+
+    // Empty if no host has the name. Nodes without a disk are spread over the hosts that are up.
+    private string HostOf(ServicePlan plan) => plan.HasDisk ? Hosts.HolderOf(plan.Constraints)?.Id.Split('-')[0] ?? ""
         : HostNames.Except(Down).DefaultIfEmpty(HostNames[0]).ToArray() is var up ? up[(plan.Name[^1] - '1') % up.Length] : "";
 
     private (string Host, string Volume) DiskOf(ServicePlan plan) => (HostOf(plan), plan.Volume);
 
     private string? StoreIn(ServicePlan plan) => volumes.GetValueOrDefault(DiskOf(plan));
 
-    private IEnumerable<ServicePlan> Running(string role) => plans.Where(plan => plan.Roles.Contains(role) && !Down.Contains(HostOf(plan)));
+    private IEnumerable<ServicePlan> Running(string role) => plans.Where(plan => plan.Roles.Contains(role) && IsUp(plan));
 }

@@ -153,10 +153,10 @@ recovery_breaks_off() {
   hosts=host1,host4,host4
   cat > "$work/fatal-docker" << 'SCRIPT'
 #!/bin/sh
-[ "$1" = exec ] && docker service inspect orders_acceptor1 | grep -q recovery1 && kill -9 "$PPID" && exit
+[ "$1" = exec ] && docker service inspect orders_acceptor1 | grep -q acceptor1-recovery && kill -9 "$PPID" && exit
 exec docker "$@"
 SCRIPT
-  chmod +x "$work/fatal-docker" && says 'orders_acceptor1-recovery1 on host1' orders recover --snapshot "$work/rescue.snapshot" \
+  chmod +x "$work/fatal-docker" && says 'orders_acceptor1-recovery' orders recover --snapshot "$work/rescue.snapshot" \
     && ! PAXOS_DOCKER=$work/fatal-docker orders recover --snapshot "$work/rescue.snapshot" --yes \
     && docker service inspect orders_acceptor1 | grep PAXOS_RESTORE_FROM
 }
@@ -181,6 +181,27 @@ serves_application_again() {
     --cert "$TLS/users/checkout.crt" --key "$TLS/users/checkout.key" put /checkout/after recovered
 }
 
+removes_nodes() {
+  docker service ls --quiet --filter label=com.docker.stack.namespace=orders | xargs docker service rm && within 60 has_no_nodes
+}
+
+has_no_nodes() {
+  [[ -z $(docker ps --quiet --filter label=com.docker.stack.namespace=orders) ]]
+}
+
+# To paxosctl, a swarm without services and record is a new one.
+forgets_record() {
+  removes_nodes && docker config ls --quiet --filter label=paxos.dev/record=orders | xargs docker config rm
+}
+
+takes_recovery_back() {
+  local last
+  last=$(docker service inspect orders_acceptor1 | grep -oPm 1 'acceptor1-\Krecovery\d+') && removes_nodes \
+    && says "--volumes $last" orders recover --empty --yes && [[ -z $(call get /checkout/after) ]] && forgets_record \
+    && refuses 'no record of which store' orders deploy && orders recover --volumes "$last" --yes \
+    && call get /checkout/after | grep -x recovered && nothing_lost
+}
+
 refuses_other_network() {
   local field='swarm: {mtu: 1400}'
   ! docker stack rm orders && refuses 'Swarm cannot change a network' orders deploy
@@ -199,7 +220,7 @@ check_orders() {
   check "its revisions are noted" lists_revisions "$work/revisions"
   check_and_show "a password changes while a host is down" changes_password_without_a_host
   check "a second host is lost" loses host2
-  check_and_show "the status says that the store does not serve" says 'does not serve' control swarm status --stack orders
+  check_and_show "the status says that the store does not serve" refuses 'does not serve' control swarm status --stack orders
   check "a deployment does not call it ready" refuses 'does not serve' orders deploy --timeout 5s
   check "the survivor's state is saved" rescues
   check_and_show "a recovery onto lost hosts is refused" refuses 'No available host' orders recover --snapshot "$work/rescue.snapshot" --yes
@@ -208,6 +229,7 @@ check_orders() {
   check "a repeated recovery keeps every write, revision and password" recovers
   check "the application's address and certificate work" serves_application_again
   check "the resource leaves nothing to do" says 'All services are up to date' orders deploy
+  check "another recovery is taken back, also by a swarm that has no record" takes_recovery_back
   check_and_show "options of a network that has outlived its stack are not ignored" refuses_other_network
 }
 

@@ -41,7 +41,7 @@ internal sealed record ClusterFindings(
     /// <summary>Conditions that are not as expected; those that need an action come first.</summary>
     public IReadOnlyList<StatusCondition> Problems =>
     [
-        .. Status.Conditions
+        .. ConditionReport.ListForPeople(Status)
             .Where(condition => !ConditionReport.IsAsExpected(condition))
             .OrderBy(condition => ConditionReport.NeedsAction(condition) ? 0 : 1),
     ];

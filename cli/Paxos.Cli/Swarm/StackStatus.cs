@@ -28,12 +28,19 @@ internal sealed class StackStatus(CommandContext context, DockerCli docker, stri
     private static readonly string[] Titles =
         [.. NodesTable.Titles, "SERVICE", "TASK", "HOST", "IMAGE", "RESTARTS", "PAGE"];
 
+    /// <exception cref="CommandFailure">After printing: the store does not serve, or no node says that it does.</exception>
     public async Task PrintAsync(CancellationToken cancellationToken)
     {
         await docker.CheckManagerAsync(cancellationToken);
         var services = await StackState.ReadExistingAsync(docker, stack, cancellationToken);
         var hosts = await SwarmHosts.ReadAsync(docker, cancellationToken);
-        await PrintAsync(services, await ReadMembersAsync(services, hosts, cancellationToken), hosts, cancellationToken);
+        var members = await ReadMembersAsync(services, hosts, cancellationToken);
+        await PrintAsync(services, members, hosts, cancellationToken);
+        if (members.Nodes.Count == 0 || members.Service?.State == ServiceStatus.DoesNotServe)
+        {
+            var verdict = members.Nodes.Count == 0 ? "is not known to serve" : "does not serve";
+            throw CommandFailure.Unreachable($"The store of '{stack}' {verdict}.");
+        }
     }
 
     /// <summary>Prints a stack that has just become ready, after waiting for gossip to update the responding client node.</summary>

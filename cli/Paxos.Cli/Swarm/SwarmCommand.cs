@@ -1,5 +1,6 @@
 using System.CommandLine;
 using Paxos.Administration.Failures;
+using Paxos.Administration.Reporting;
 using Paxos.Api.Backups;
 using Paxos.Cli.CommandLine;
 using Paxos.Cli.Commands;
@@ -101,21 +102,29 @@ internal static class SwarmCommand
         var folder = TlsFolderOption();
         var snapshot = new Option<string>("--snapshot") { Description = "A file of 'rescue begin' or 'snapshot save'.", HelpName = "FILE" };
         var empty = new Option<bool>("--empty") { Description = "Begins with an empty store." };
+        var volumes = new Option<string>("--volumes")
+        {
+            Description = "Returns to the volumes of an earlier store: 'original', or the word in their names, such as recovery1799000000.",
+            HelpName = "NAME",
+        };
         var yes = new Option<bool>("--yes") { Description = "Recovers. Without it, only the plan is printed." };
         var command = new Command(
             "recover", "Replaces a lost cluster by one on new volumes, with the same names, network, certificates and passwords.")
         {
-            file, snapshot, empty, yes, folder,
+            file, snapshot, empty, volumes, yes, folder,
         };
         return binder.Bind(command, async (parsed, context, cancellationToken) =>
         {
-            var source = (parsed.GetValue(snapshot), parsed.GetValue(empty)) switch
+            var source = (parsed.GetValue(snapshot), parsed.GetValue(empty), parsed.GetValue(volumes)) switch
             {
-                (null, false) => RecoverySource.Resource,
-                (null, true) => RecoverySource.Empty,
-                ({ Length: > 0 }, false) => RecoverySource.Snapshot,
-                _ => throw CommandFailure.Usage("--snapshot must name a file, and excludes --empty. Give one of them."),
+                (null, false, null) => RecoverySource.Resource,
+                (null, true, null) => RecoverySource.Empty,
+                ({ Length: > 0 }, false, null) => RecoverySource.Snapshot,
+                (null, false, not null) => RecoverySource.Volumes,
+                _ => throw CommandFailure.Usage("--snapshot must name a file, and excludes --empty and --volumes. Give one of the three."),
             };
+            var store = parsed.GetValue(volumes) is not { } name ? 0 : RecoveryName.Parse(name) ?? throw CommandFailure.Usage(
+                $"--volumes must be 'original', or 'recovery' and a number. It is '{PrintableText.FromText(name)}'. See: docker volume ls");
             var path = parsed.GetRequiredValue(file);
             var cluster = await ResourceFile.ReadAsync(context, path, cancellationToken);
             StackFile.Generate(context, path, cluster);
@@ -130,7 +139,7 @@ internal static class SwarmCommand
 
             var access = new StackAccess(cluster.Metadata.Name, await ReadAccessAsync(binder, parsed, folder, cancellationToken), path);
             var upload = stream is null ? null : UploadName.Of(stream).ToString();
-            var options = new DeploymentOptions(AllowsDowntime: false) { Recovery = source, Snapshot = upload };
+            var options = new DeploymentOptions(AllowsDowntime: false) { Recovery = source, Snapshot = upload, Volumes = store };
             var result = await new StackDeployment(context.ForRollout(), cluster, access, options, context.TimeoutOr(DeployTimeout))
             {
                 IsDryRun = !parsed.GetValue(yes),

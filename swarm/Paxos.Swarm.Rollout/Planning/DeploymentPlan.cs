@@ -11,11 +11,14 @@ public sealed record DeploymentOptions(bool AllowsDowntime)
     /// <summary>Whether the owner means to change only a number of nodes. Giving up TLS or users is then refused.</summary>
     public bool Scales { get; init; }
 
-    /// <summary>Where a new cluster on new volumes gets its data; null to keep the cluster.</summary>
+    /// <summary>Where the cluster that replaces the present one gets its data; null to keep the cluster.</summary>
     public RecoverySource? Recovery { get; init; }
 
     /// <summary>For <see cref="RecoverySource.Snapshot"/>, the name under which the learners wait for the file.</summary>
     public string? Snapshot { get; init; }
+
+    /// <summary>For <see cref="RecoverySource.Volumes"/>, their <see cref="RecoveryName"/>.</summary>
+    public long Volumes { get; init; }
 }
 
 public enum RecoverySource
@@ -24,6 +27,9 @@ public enum RecoverySource
     Resource,
     Snapshot,
     Empty,
+
+    /// <summary>The volumes of an earlier store, as they are.</summary>
+    Volumes,
 }
 
 /// <summary>What a deployment does, in order.</summary>

@@ -16,6 +16,9 @@ internal sealed class DeploymentPlanner
     private readonly DeploymentOptions options;
     private readonly StackRecord? known;
 
+    /// <summary>See <see cref="RecoveryName"/>.</summary>
+    private readonly long store;
+
     /// <summary>The TLS and users that the store has now; null for a new one.</summary>
     private readonly SecurityRecord? former;
 
@@ -26,7 +29,13 @@ internal sealed class DeploymentPlanner
         this.options = options;
         known = DiskRules.Recall(cluster.Metadata.Name, observed);
         (Cluster, former) = StackDefaults.Apply(cluster, observed, known);
-        former = options.Recovery is null ? former : null;
+        former = options.Recovery is null or RecoverySource.Volumes ? former : null;
+        store = options.Recovery switch
+        {
+            null => RecoveryRules.FindPresent(Name, observed, known),
+            RecoverySource.Volumes => options.Volumes,
+            _ => RecoveryRules.ChooseNew(Name, observed, known),
+        };
 
         // Learners that wait for a snapshot serve nothing before they have all of it.
         known = known?.Snapshot is not null && observed.Health.Serves == Serving.Yes ? known.AsRestored() : known;
@@ -35,7 +44,7 @@ internal sealed class DeploymentPlanner
         var webPorts = Kept.Where(service => service.Ports.ContainsKey(NodeImage.WebPort))
             .ToDictionary(service => service.Node, service => service.Ports[NodeImage.WebPort], StringComparer.Ordinal);
         var stack = StackGenerator.Generate(Cluster, webPorts).AdaptTo(observed.LoggingDriver, observed.EngineMajor);
-        var services = stack.Services.Select(plan => plan with { Recoveries = Recoveries });
+        var services = stack.Services.Select(plan => plan with { Recovery = store });
         Stack = stack with { Services = [.. services.Select(AwaitSnapshot).Select(KeepSecurityMark)] };
     }
 
@@ -65,8 +74,6 @@ internal sealed class DeploymentPlanner
         _ => DisablesUsers ? former?.ToText() : null,
     };
 
-    private int Recoveries => (known?.Recoveries ?? 0) + (options.Recovery is null ? 0 : 1);
-
     // It stays in the services until the store has served, so that no deployment in between starts an empty one.
     private string? AwaitedSnapshot => options.Recovery is null ? known?.Snapshot : options.Snapshot;
 
@@ -74,7 +81,7 @@ internal sealed class DeploymentPlanner
     /// <exception cref="CommandFailure">The deployment is refused.</exception>
     public DeploymentPlan Plan(FolderObservation? folder, DateTimeOffset now)
     {
-        var difference = new StackDifference(folder?.Secured ?? Stack, Kept, observed.Hosts);
+        var difference = new StackDifference(folder?.Secured ?? Stack, Kept, observed.Hosts, observed.Record);
         StackRules.CheckImage(difference);
         if (options.Scales && (DisablesUsers || (Stage == TlsStage.Off && NeedsFolder)))
         {
@@ -140,15 +147,31 @@ internal sealed class DeploymentPlanner
 
     private DeploymentPlan PlanRecovery(RecoverySource source, StackDifference difference, List<DeploymentStep> steps)
     {
-        StackRules.CheckRecovery(Cluster.Spec, Stack, observed, source);
-        steps.Add(new Warn($"A new cluster begins on new volumes, without the writes that its source lacks. The former one does not serve "
-            + $"here ({observed.Health.Reason}). Make sure that its nodes run nowhere: a majority behind a partition would keep serving."));
+        RecoveryRules.Check(Cluster.Spec, Stack, observed, source);
+        var (stack, disks) = (Stack, StackRecord.ListDisks(Stack, observed.Hosts));
+        var beginning = "A new cluster begins on new volumes, without the writes that its source lacks.";
+        if (source == RecoverySource.Volumes)
+        {
+            // The hosts are not known to have those volumes, so no empty cluster may form there, also after an interruption.
+            RecoveryRules.CheckVolumes(Stack, observed, store);
+            stack = Stack with { Services = [.. Stack.Services.Select(it => it.Role == NodeNames.Acceptor ? it.AsJoining() : it)] };
+            disks = [.. disks.Select(disk => disk with { HostId = null })];
+            beginning = $"The store on the volumes {RecoveryName.Of(store)} comes back, without the writes of any later one.";
+        }
+
+        steps.Add(new Warn($"{beginning} The former cluster does not serve here ({observed.Health.Reason}). Make sure that its nodes run "
+            + "nowhere: a majority behind a partition would keep serving."));
+        if (known is not null && known.Recovery != store)
+        {
+            steps.Add(new Warn($"To take this back, remove the stack, and run: {RecoveryRules.DescribeCommand(known.Recovery)}"));
+        }
+
         var record = new StackRecord
         {
             Defaults = Cluster.Status.Defaults,
             Security = Security,
-            Disks = StackRecord.ListDisks(Stack, observed.Hosts),
-            Recoveries = Recoveries,
+            Disks = disks,
+            Recovery = store,
             IsRestoring = source == RecoverySource.Snapshot,
             Snapshot = options.Snapshot,
             Credentials = known?.Credentials,
@@ -156,7 +179,7 @@ internal sealed class DeploymentPlanner
 
         // Until the record is saved, a deployment brings the former cluster back.
         steps.AddRange(observed.Services.Count > 0 ? [new RemoveServices(), new SaveRecord()] : [new SaveRecord()]);
-        return new(Stack, record, [.. steps, .. PlanChange(difference)]);
+        return new(stack, record, [.. steps, .. PlanChange(difference)]);
     }
 
     private void CheckChange(StackDifference difference, FolderObservation? folder, DateTimeOffset now)

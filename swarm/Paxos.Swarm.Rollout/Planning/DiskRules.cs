@@ -21,7 +21,7 @@ internal static class DiskRules
         }
 
         var disks = StackRecord.ListDisks(services, hosts);
-        return record is null ? new() { Disks = disks, Recoveries = services.Max(service => KeptSettings.RecoveriesOf(service.Spec)) }
+        return record is null ? new() { Disks = disks, Recovery = services.Max(service => KeptSettings.RecoveryOf(service.Spec)) }
             : IsLed(observed) ? record with { Disks = disks }
             : record;
     }
@@ -53,7 +53,8 @@ internal static class DiskRules
                 + $"have the store. No service was changed. {way} {CopyHint}");
         }
 
-        bool Stays(DiskRecord disk) => disk.Host is not null && planned.Any(it => it.Node == disk.Node && it.Host == disk.Host);
+        bool Stays(DiskRecord disk) => disk.Host is not null
+            && planned.Any(it => it.Node == disk.Node && (it.Host == disk.Host || (it.HostId is not null && it.HostId == disk.HostId)));
     }
 
     /// <summary>Whether learners can move one at a time, each while another has the store.</summary>
@@ -67,7 +68,7 @@ internal static class DiskRules
     [
         .. from plan in AcceptorChanges.ListDesired(difference.Stack)
            where difference.ServiceOf(plan) is null || difference.MustMove(plan)
-           where !record.Disks.Contains(DiskRecord.On(plan.Name, difference.Hosts.HolderOf(plan.Constraints)))
+           where !record.Disks.Any(disk => disk.Node == plan.Name && disk.IsOn(difference.Hosts.HolderOf(plan.Constraints)))
            select plan.Name,
     ];
 

@@ -6,9 +6,13 @@ namespace Paxos.Swarm.Rollout.Planning;
 /// <summary>Compares a desired stack with the services that run.</summary>
 internal sealed class StackDifference
 {
+    private readonly IReadOnlyList<DiskRecord> recorded;
+
     /// <summary>The volumes and settings that result from earlier membership changes are preserved.</summary>
-    public StackDifference(StackPlan desired, IReadOnlyList<StackService> services, SwarmHosts hosts)
+    /// <param name="record">Null if the swarm has none.</param>
+    public StackDifference(StackPlan desired, IReadOnlyList<StackService> services, SwarmHosts hosts, StackRecord? record)
     {
+        recorded = record?.Disks ?? [];
         Services = services;
         Hosts = hosts;
         var plans = desired.Services.Select(plan => ServiceOf(plan) is { } running
@@ -48,7 +52,8 @@ internal sealed class StackDifference
 
     /// <summary>Whether a node with a disk leaves its host, and so its volume.</summary>
     public bool MustMove(ServicePlan plan) => plan.HasDisk && ServiceOf(plan) is { } service
-        && !service.Constraints.SequenceEqual(plan.Constraints) && Hosts.HolderOf(plan.Constraints)?.Id != service.Task.Host;
+        && !service.Constraints.SequenceEqual(plan.Constraints) && Hosts.HolderOf(plan.Constraints)?.Id != service.Task.Host
+        && !IsOnRenamedHost(service, plan);
 
     public string Describe(StackService service)
     {
@@ -71,6 +76,10 @@ internal sealed class StackDifference
     public IReadOnlyList<ServicePlan> ListMovingLearners() => [.. Stack.Services.Where(it => it.Role == NodeNames.Learner && MustMove(it))];
 
     private static bool IsTlsField(string field) => ServiceTls.IsVariable(field) || CertificateLabels.ChangesWithCertificates(field);
+
+    // Its task has no host any more, so only the record knows where it ran.
+    private bool IsOnRenamedHost(StackService service, ServicePlan plan) => Hosts.HolderOf(service.Constraints) is null
+        && recorded.Any(disk => disk.Node == plan.Name && disk.IsOn(Hosts.HolderOf(plan.Constraints)));
 
     // Whether a diskless node should move to a host with fewer nodes of its role. A difference of one node counts as balanced.
     private static bool IsCrowded(StackService service, IReadOnlyList<StackService> all, SwarmHosts hosts)

@@ -14,6 +14,8 @@ internal sealed record StackObservation(IReadOnlyList<StackService> Services, Sw
 
     public required int EngineMajor { get; init; }
 
+    public DateTimeOffset Now { get; init; }
+
     /// <summary>Null if there is no network. It outlives <c>docker stack rm</c> while applications use it.</summary>
     public JsonNode? NetworkOptions { get; init; }
 
@@ -38,6 +40,14 @@ internal sealed record StackObservation(IReadOnlyList<StackService> Services, Sw
     /// <summary>The volume of an acceptor of the stack on this host; null if there is none.</summary>
     public string? FindVolume(string stack) =>
         LocalVolumes.LastOrDefault(volume => volume.StartsWith($"{stack}_{NodeNames.Acceptor}", StringComparison.Ordinal));
+
+    /// <summary>The <see cref="RecoveryName"/> of each store that the stack has volumes of on this host, the oldest first.</summary>
+    public IReadOnlyList<long> ListStores(string stack) =>
+    [
+        .. LocalVolumes.Where(volume => volume.StartsWith($"{stack}_{NodeNames.Acceptor}", StringComparison.Ordinal)
+            || volume.StartsWith($"{stack}_{NodeNames.Learner}", StringComparison.Ordinal))
+            .Select(RecoveryName.OfVolume).Distinct().Order(),
+    ];
 }
 
 internal enum Serving

@@ -19,8 +19,9 @@ internal sealed record StackRecord
     /// <summary>The text of a <see cref="SecurityRecord"/>; null in a record from before 0.9.0.</summary>
     public string? Security { get; init; }
 
-    /// <summary>How often a new cluster has begun on new volumes. Their names have this number.</summary>
-    public int Recoveries { get; init; }
+    /// <summary>See <see cref="RecoveryName"/>.</summary>
+    [JsonPropertyName("recoveries")]
+    public long Recovery { get; init; }
 
     /// <summary>Whether the store has not been seen to serve since a recovery from a snapshot began.</summary>
     public bool IsRestoring { get; init; }
@@ -54,6 +55,9 @@ internal sealed record DiskRecord(string Node, string? Host, string? HostId)
     public bool IsAcceptor => Node.StartsWith(NodeNames.Acceptor, StringComparison.Ordinal);
 
     public static DiskRecord On(string node, SwarmHost? host) => new(node, host?.Name, host?.Id);
+
+    /// <summary>A host that was renamed keeps its id, and its disk.</summary>
+    public bool IsOn(SwarmHost? host) => HostId is not null && HostId == host?.Id;
 
     public override string ToString() => $"{Node} on {Host ?? "a host that has left"}";
 }

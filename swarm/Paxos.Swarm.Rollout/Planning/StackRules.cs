@@ -91,34 +91,4 @@ internal static class StackRules
                 + $"{string.Join(", ", others)}. No service was changed. Correct the file, or deploy it first.");
         }
     }
-
-    /// <summary>Refuses a recovery that is not needed, has no single source, or could not start after the former nodes are gone.</summary>
-    public static void CheckRecovery(ClusterSpec spec, StackPlan stack, StackObservation observed, RecoverySource source)
-    {
-        if (observed.Health.Serves == Serving.Yes && observed.Record is not { IsRestoring: true, Snapshot: null })
-        {
-            throw CommandFailure.Rejected($"'{stack.Cluster}' serves, so nothing was changed. To replace its store all the same, remove "
-                + $"the stack first: docker stack rm {stack.Cluster}");
-        }
-
-        if ((source == RecoverySource.Resource) != (spec.Bootstrap is not null || spec.ReplicaOf is not null))
-        {
-            throw CommandFailure.Usage("A recovery needs exactly one source: spec.bootstrap.fromBackup or spec.replicaOf in the resource, "
-                + $"--snapshot FILE, or --empty. It has {(source == RecoverySource.Resource ? "none" : "two")}.");
-        }
-
-        if (source == RecoverySource.Snapshot && NodeVersion.IsBelow(spec.Version, NodeVersion.SnapshotUploads))
-        {
-            throw CommandFailure.Rejected($"Nodes of version {spec.Version} cannot be sent a snapshot, so nothing was changed. Set "
-                + $"spec.version to {NodeVersion.SnapshotUploads} or later.");
-        }
-
-        // The placement of a single host is labelled later.
-        if (stack.Services.Where(plan => observed.Hosts.AvailableFor(plan.Constraints).Count == 0).Select(plan => plan.Name).ToArray()
-            is [_, ..] stranded && observed.Hosts.All.Count > 1)
-        {
-            throw CommandFailure.Rejected($"No available host can run {string.Join(", ", stranded)}, so nothing was changed. Give them "
-                + "hosts that are up and not drained, in spec.placement or by their labels.");
-        }
-    }
 }

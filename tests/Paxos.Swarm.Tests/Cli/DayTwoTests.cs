@@ -58,7 +58,7 @@ public sealed class DayTwoTests : IAsyncLifetime, IDisposable
         var deployed = await DeployAsync(On("ab"), "--timeout", "1ms");
         var status = await CommandLine.RunAsync(docker.Program, "", "swarm", "status");
 
-        Assert.Equal(3, deployed.ExitCode);
+        Assert.Equal((3, 3), (deployed.ExitCode, status.ExitCode));
         Assert.Contains("the cluster does not serve: no majority", deployed.Error, StringComparison.Ordinal);
         Assert.Contains("The cluster does not serve: no majority.", status.Output, StringComparison.Ordinal);
     }
@@ -99,6 +99,63 @@ public sealed class DayTwoTests : IAsyncLifetime, IDisposable
 
         Assert.Contains("learner1", outcome.Output, StringComparison.Ordinal);
         Assert.Contains(docker.Calls, call => call.EndsWith("--dial-stdio client1:6001", StringComparison.Ordinal));
+    }
+
+    [Fact]
+    public async Task Published_ports_that_cannot_be_reached_do_not_hide_the_tunnel()
+    {
+        var closed = FreePorts.Take();
+        ClusterSpec Published(ClusterSpec spec) => spec with { Publish = new() { ClientFrom = closed, WebFrom = 1 }, Insecure = true };
+        docker.WriteHosts(FakeDocker.Host("host1id", "host1"));
+        docker.Run(FakeDocker.Documented(client.Port, Published));
+        docker.Write("container", $"{client.Port}");
+
+        var outcome = await DeployAsync(Published, "--timeout", "1ms");
+
+        Assert.True(outcome.ExitCode == 0, outcome.Error);
+    }
+
+    [Theory]
+    [InlineData("sha256:111", 0, "All services are up to date")]
+    [InlineData("sha256:000", 1, "no longer has the build of proposer1")]
+    public async Task The_build_that_runs_gets_a_tag_or_is_reported_as_lost(string build, int exitCode, string words)
+    {
+        docker.WriteHosts(FakeDocker.Host("host1id", "host1"));
+        docker.Run(FakeDocker.Documented(client.Port), image: build);
+        docker.Write("pinned", "localhost/paxos-pinned/paxos:111\nlocalhost/paxos-pinned/paxos:999\n");
+
+        var outcome = await DeployAsync(spec => spec);
+
+        Assert.Equal(exitCode, outcome.ExitCode);
+        Assert.Contains(words, outcome.Error, StringComparison.Ordinal);
+        Assert.Contains("image tag sha256:111 localhost/paxos-pinned/paxos:111", docker.Calls);
+        Assert.Equal(["image rm localhost/paxos-pinned/paxos:999"], docker.Calls.Where(call => call.Contains("image rm")));
+    }
+
+    [Theory]
+    [InlineData("deploy", "--volumes recovery7 --yes")]
+    [InlineData("generate", "It has original, recovery7.")]
+    [InlineData("recover --volumes recovery8", "has no volumes of recovery8")]
+    [InlineData("recover --volumes 7", "It is '7'.")]
+    public async Task A_new_swarm_does_not_guess_which_volumes_have_the_store(string verb, string words)
+    {
+        docker.WriteHosts(FakeDocker.Host("host1id", "host1"));
+        docker.Write("volumes", "paxos_acceptor1\npaxos_acceptor1-recovery7-epoch2\nother_acceptor1-recovery8\n");
+
+        var outcome = await CommandLine.RunAsync(docker.Program, "", ["swarm", .. verb.Split(' '), "-f", docker.WriteResource(1)]);
+
+        Assert.Contains(words, outcome.Error, StringComparison.Ordinal);
+        Assert.NotEqual(0, outcome.ExitCode);
+    }
+
+    [Fact]
+    public async Task A_generated_file_has_the_volumes_of_the_last_recovery()
+    {
+        docker.Run(FakeDocker.Documented(client.Port, On("ab")), host: HostsOf("ab"), change: plan => plan with { Recovery = 7 });
+
+        var outcome = await CommandLine.RunAsync(docker.Program, "", "swarm", "generate", "-f", docker.WriteResource(1, On("ab")));
+
+        Assert.Contains("source: learner2-recovery7", outcome.Output, StringComparison.Ordinal);
     }
 
     [Fact]

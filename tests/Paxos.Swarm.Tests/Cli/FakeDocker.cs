@@ -44,6 +44,8 @@ internal sealed class FakeDocker : IDisposable
           "image inspect")
             grep -q "^$last " images || { echo "Error: No such image: $last" >&2; exit 1; }
             grep "^$last " images | cut -d' ' -f2- | tr ' ' '\n' ;;
+          "image tag") grep -qw "$3" images || { echo "Error: No such image: $3" >&2; exit 1; } ;;
+          "image ls") [[ ! -e pinned ]] || cat pinned ;;
           "pull --quiet") grep "^$last " registry >> images || { echo "pull access denied for $last" >&2; exit 1; } ;;
           "service ls") [[ ! -d services ]] || ls services ;;
           "service inspect") echo "[$(cat services/* | paste -sd,)]" ;;

@@ -114,7 +114,7 @@ public sealed class ScaleAndStatusTests : IDisposable
 
         var outcome = await RunAsync("swarm status");
 
-        Assert.Equal(0, outcome.ExitCode);
+        Assert.Equal(3, outcome.ExitCode);
         Assert.Contains("paxos_acceptor1", outcome.Output, StringComparison.Ordinal);
         Assert.Contains("paxosctl: no client node reports the members: ", outcome.Error, StringComparison.Ordinal);
     }
@@ -132,7 +132,7 @@ public sealed class ScaleAndStatusTests : IDisposable
 
         var outcome = await RunAsync($"swarm status --endpoints 127.0.0.1:{port}");
 
-        Assert.Equal(0, outcome.ExitCode);
+        Assert.Equal(3, outcome.ExitCode);
         Assert.Matches("paxos_acceptor1 +None", outcome.Output);
     }
 

@@ -99,6 +99,24 @@ public sealed class TlsCommandTests : IAsyncLifetime, IDisposable
     }
 
     [Fact]
+    public async Task An_edit_in_a_second_checkout_is_not_ignored()
+    {
+        var first = $"{Folder.Root}-of-the-first-checkout";
+        await RunWithTlsAsync(labels => labels with { Folder = first });
+        foreach (var file in Directory.GetFiles(Folder.Root, "*", SearchOption.AllDirectories))
+        {
+            var copy = Path.Combine(first, Path.GetRelativePath(Folder.Root, file));
+            Directory.CreateDirectory(Path.GetDirectoryName(copy)!);
+            File.Copy(file, copy);
+        }
+
+        Assert.DoesNotContain(first, (await GenerateAsync(Required)).ToJsonString(), StringComparison.Ordinal);
+        File.WriteAllText(Folder.WebPasswordFile, "another");
+
+        await AssertRefusedAsync($"has other certificates or passwords than '{first}'", "deploy", Required);
+    }
+
+    [Fact]
     public async Task A_lost_folder_is_not_made_again_and_the_status_does_without()
     {
         await RunWithTlsAsync(labels => labels with { Due = DateTimeOffset.UnixEpoch, EndWithAuthorities = false });
