@@ -111,6 +111,11 @@ internal sealed class DeploymentPlanner
                 + "you must repeat it: paxosctl swarm recover -f FILE --snapshot FILE --yes"));
         }
 
+        if (Cluster.Spec.Backup is null && Kept.Any(it => KeptSettings.VariableOf(it.Spec, NodeImage.VariableOf("archive")) is not null))
+        {
+            steps.Add(new Warn("The file has no spec.backup, so backups stop. The archive keeps what it has."));
+        }
+
         var doubtful = FindDoubtful(difference);
         if (doubtful.Count > 0)
         {

@@ -49,6 +49,21 @@ public sealed class DayTwoTests : IAsyncLifetime, IDisposable
         Assert.Empty(Directory.GetDirectories(Path.GetDirectoryName(docker.Program)!, "*.tls"));
     }
 
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public async Task A_plan_says_that_backups_stop(bool hasArchive)
+    {
+        docker.Run(
+            FakeDocker.Documented(client.Port, On("ab")),
+            host: HostsOf("ab"),
+            change: plan => hasArchive && plan.Role == "learner" ? plan.With("PAXOS_ARCHIVE", "s3://bucket") : plan);
+
+        var outcome = await DeployAsync(On("ab"), "--dry-run");
+
+        Assert.Equal((0, hasArchive), (outcome.ExitCode, outcome.Output.Contains("backups stop", StringComparison.Ordinal)));
+    }
+
     [Fact]
     public async Task A_store_that_does_not_serve_is_not_called_ready()
     {
