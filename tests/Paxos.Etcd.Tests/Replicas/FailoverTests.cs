@@ -115,6 +115,7 @@ public sealed class FailoverTests
         await east.RestartAsync();
 
         await east.UntilStateAsync("AwaitingPartner");
+        await east.AssertRefusesAsync("put late 1", "primary");
         await WritableTests.AssertFailsAsync(east, "AwaitingPartner");
         await west.RunAsync("put colour blue");
         await east.RunAsync("replica reinit --yes");
