@@ -1,3 +1,5 @@
+using System.Diagnostics;
+using Paxos.Administration.Failures;
 using Paxos.Swarm.Rollout.Docker;
 using Paxos.Swarm.Rollout.Planning;
 
@@ -11,6 +13,11 @@ internal sealed class StackChange(DockerCli docker, StackDifference difference, 
 {
     /// <summary>Gives each host this host's credentials for the registry. New credentials replace the container.</summary>
     private const string AuthOption = "--with-registry-auth";
+
+    /// <summary>Docker lists a removed stack's network until the former nodes have stopped, and so creates no new one.</summary>
+    private static readonly TimeSpan RemovalTimeout = 2 * ServicePlan.StopGracePeriod;
+
+    private static readonly TimeSpan RemovalPause = TimeSpan.FromSeconds(1);
 
     private readonly HashSet<string> updatedNodes = new(StringComparer.Ordinal);
 
@@ -78,9 +85,25 @@ internal sealed class StackChange(DockerCli docker, StackDifference difference, 
         PinnedImage = difference.ServiceOf(plan) is { } running && ImageName.IsPinned(running.Image) ? running.Image : image,
     };
 
-    private Task RunDeployAsync(IReadOnlyList<ServicePlan> plans, CancellationToken cancellationToken, params string[] options) =>
-        plans.Count == 0 ? Task.CompletedTask : docker.RunAsync(
-            ["stack", "deploy", "--resolve-image", "never", .. options, "--compose-file", "-", difference.Stack.Cluster],
-            cancellationToken,
-            ComposeFile.ToYaml(difference.Stack with { Services = plans }));
+    private async Task RunDeployAsync(IReadOnlyList<ServicePlan> plans, CancellationToken cancellationToken, params string[] options)
+    {
+        var clock = Stopwatch.StartNew();
+        var stack = difference.Stack with { Services = plans };
+        while (plans.Count > 0)
+        {
+            try
+            {
+                await docker.RunAsync(
+                    ["stack", "deploy", "--resolve-image", "never", .. options, "--compose-file", "-", stack.Cluster],
+                    cancellationToken,
+                    ComposeFile.ToYaml(stack));
+                return;
+            }
+            catch (CommandFailure failure) when (clock.Elapsed < RemovalTimeout
+                && failure.Message.Contains($"network {stack.Cluster}_{ComposeFile.Network} not found", StringComparison.Ordinal))
+            {
+                await Task.Delay(RemovalPause, cancellationToken);
+            }
+        }
+    }
 }

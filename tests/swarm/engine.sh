@@ -108,8 +108,9 @@ leader_dies() {
 
 # --- Writes during an upgrade.
 
+# The deployment begins while Swarm still stops the former nodes.
 finds_data() {
-  remove_stack "$STACK" && control swarm deploy -f "$resource" && nothing_lost && grep -q 'novo valor' "$work/read"
+  docker stack rm "$STACK" && control swarm deploy -f "$resource" && nothing_lost && grep -q 'novo valor' "$work/read"
 }
 
 takes_another_image() {

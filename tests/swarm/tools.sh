@@ -54,6 +54,7 @@ clean() {
   volumes | xargs --no-run-if-empty docker volume rm
   docker config ls --quiet --filter "label=paxos.dev/record=$STACK" | xargs --no-run-if-empty docker config rm
   docker image rm "$SECOND"
+  docker image ls --format '{{.Repository}}:{{.Tag}}' "localhost/paxos-pinned/$STACK" | xargs --no-run-if-empty docker image rm
   [[ -n $first_was_here ]] || docker image rm "$FIRST"
   [[ -n $tools_were_here ]] || docker image rm "paxos-etcd:$VERSION"
   if [[ -n $initialised ]]; then
