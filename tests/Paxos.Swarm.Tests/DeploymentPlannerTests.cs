@@ -173,6 +173,7 @@ public sealed class DeploymentPlannerTests
 
         Assert.Equal((null, true), (swarm.Serving, swarm.AwaitsSnapshot));
         var first = swarm.Record!.Recovery;
+        swarm.Unasked = new(Rollout.Planning.Serving.Silent, "client1 cannot serve now: the cluster serves nobody until it is restored");
         Assert.Null(TryDeploy(At("123", "12"), FromSnapshot));
         Assert.NotEqual(first, swarm.Record!.Recovery);
     }

@@ -32,7 +32,7 @@ public sealed record NodeMode(
     public Closure? Closure => this switch
     {
         { Restore: var (mode, reason) } when ModeRules.Of(mode).Users == UserOwner.Nobody =>
-            new($"the cluster serves nobody until it is restored: {reason}", IsPending: IsOpen && Stored is null),
+            new($"{PassingRefusals.NotRestored}: {reason}", IsPending: IsOpen && Stored is null),
         { ExpectsUsers: true } => new("this node cannot check users yet", IsPending: true),
         { ReplicaClosure: null } => null,
         { Stored: null } => new("this node does not know yet whether its cluster is a replica", IsPending: true, !HasSourceLogin),

@@ -1,6 +1,7 @@
 using Paxos.Administration.Failures;
 using Paxos.Deployment.Nodes;
 using Paxos.Deployment.Resource;
+using Paxos.Primitives.Modes;
 
 namespace Paxos.Swarm.Rollout.Planning;
 
@@ -44,7 +45,7 @@ internal static class RecoveryRules
                 + $"the stack first: docker stack rm {stack.Cluster}");
         }
 
-        if (observed.Health.Serves is Serving.Silent or Serving.Unknown && MayServe(observed))
+        if (observed.Health.Serves is Serving.Silent or Serving.Unknown && RunsEnoughNodes(observed) && !AwaitsData(observed))
         {
             throw CommandFailure.Rejected($"'{stack.Cluster}' may serve: enough of its nodes run, and they cannot be asked "
                 + $"({observed.Health.Reason}). Nothing was changed. To replace its store all the same, remove the stack first: "
@@ -75,8 +76,11 @@ internal static class RecoveryRules
 
     private static string Describe(IReadOnlyList<long> stores) => string.Join(", ", stores.Select(RecoveryName.Of));
 
-    // What Swarm alone knows. A replica that has said that it lacks its copy serves nobody.
-    private static bool MayServe(StackObservation observed) => observed.IncompleteReplica is null && NodeNames.AllRoles.All(role =>
+    // Nodes that wait for their first data refuse the question of their health, and say why.
+    private static bool AwaitsData(StackObservation observed) =>
+        observed.IncompleteReplica is not null || observed.Health.Reason.Contains(PassingRefusals.NotRestored, StringComparison.Ordinal);
+
+    private static bool RunsEnoughNodes(StackObservation observed) => NodeNames.AllRoles.All(role =>
     {
         var nodes = observed.Services.Where(service => service.Roles.Contains(role)).ToList();
         return nodes.Count(service => service.Task.HasContainer) > (role == NodeNames.Acceptor ? nodes.Count / 2 : 0);
