@@ -134,6 +134,7 @@ internal sealed class RequestBook
                 return;
             }
 
+            waiting.Entry.IsResultDenied = call.Result is null && result is FailedResult { Error: StoreError.PermissionDenied };
             kind = call.Result is null ? ClientResponseKind.Unavailable : kind;
             result = call.Result;
         }

@@ -40,6 +40,9 @@ internal sealed class HistoryEntry
     /// <summary>The store's answer; null unless done.</summary>
     public OperationResult? Result { get; private set; }
 
+    /// <summary>Whether it was executed, and its caller was then denied the keys of its large result.</summary>
+    public bool IsResultDenied { get; set; }
+
     /// <summary>Whether it was answered by the store.</summary>
     public bool IsDone => Outcome == ClientResponseKind.Done;
 

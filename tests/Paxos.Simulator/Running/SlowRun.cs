@@ -123,8 +123,14 @@ internal sealed class SlowRun : Simulation
     }
 
     // Watchers and administrators have deadlines of their own, which may be shorter than the bound.
-    private static bool IsLate(HistoryEntry entry) =>
-        entry is { Outcome: not null, IsDone: false, Operation: not (ChangesOperation or AccessOperation or SetQuotaOperation) };
+    private bool IsLate(HistoryEntry entry) =>
+        entry is { Outcome: not null, IsDone: false, Operation: not (ChangesOperation or AccessOperation or SetQuotaOperation) }
+        && !HasLostRight(entry);
+
+    // A large result is read after its write, with the rights of that moment.
+    private bool HasLostRight(HistoryEntry entry) => entry.IsResultDenied && Book.Entries.Any(change =>
+        change.Operation is AccessOperation && change.InvokedAt < entry.RepliedAt
+        && !(change.IsDone && change.RepliedAt < entry.InvokedAt));
 
     // Every new leader needs its own warm-up, so the cluster is settled only when one has led through a complete one.
     private void AwaitAdaptedLeader()
