@@ -194,6 +194,10 @@ internal sealed class ReplicaRun : ISeededRun
     {
         region.Feeders = region.Feeders with { EntryBytesMax = 2 * region.Feeders.EntryBytesMax };
         var standby = admin.StartReplica("d", successor, nodes: 1);
+
+        // A copy that meets a difference begins again, and takes no history.
+        region.RunUntil("the standby's copy", 120, () => standby.State is { Stage: ReplicaStage.Streaming } or { CopyRestarts: > 0 });
+        ReplicaJudge.Require(standby.State.CopyRestarts == 0, "replica-alarm", () => $"{standby} refuses the history of {successor}.");
         admin.Settle();
         new RetirementDrill(region, judge, clients, successor, standby).Run();
     }
