@@ -1,6 +1,6 @@
 namespace Paxos.Testing;
 
-/// <summary>Pages of the reference that begin with a text written by hand, and go on with tables made from the code.</summary>
+/// <summary>Pages of the reference that begin with a text written by hand, and go on with lists and tables made from the code.</summary>
 public static class GeneratedPage
 {
     private const string Mark =
@@ -15,6 +15,10 @@ public static class GeneratedPage
 
     public static string Table(string[] titles, IEnumerable<string[]> rows) =>
         $"\n{Line(titles)}|{string.Concat(titles.Select(_ => "---|"))}\n{string.Concat(rows.Select(Line))}";
+
+    /// <summary>A list after an empty line; nothing without items.</summary>
+    public static string List(IEnumerable<string> items) =>
+        string.Concat(items.Select((item, index) => $"{(index == 0 ? "\n" : "")}- {item}\n"));
 
     /// <summary>The text as code; nothing for none.</summary>
     public static string Code(string? text) => string.IsNullOrEmpty(text) ? "" : $"`{text}`";

@@ -1,5 +1,4 @@
 using System.CommandLine;
-using System.Globalization;
 using System.Text.RegularExpressions;
 using Paxos.Cli;
 using Paxos.Cli.Streams;
@@ -19,7 +18,7 @@ public sealed partial class CommandReferenceTests
 
     [Fact]
     public void The_reference_has_every_command_and_option() =>
-        Check("commands.md", $"\n## Options of all commands\n{Parameters(Root)}{Sections(Root, "paxosctl")}");
+        Check("commands.md", new CommandReference(Root).Write());
 
     [Fact]
     public void Every_option_that_the_manual_gives_a_command_is_one_of_that_command()
@@ -45,41 +44,6 @@ public sealed partial class CommandReferenceTests
         }
 
         return options.SelectMany(option => option.Aliases.Append(option.Name));
-    }
-
-    private static string Sections(Command parent, string path) => string.Concat(
-        from verb in parent.Subcommands.OrderBy(verb => verb.Name, StringComparer.Ordinal)
-        where !verb.Hidden
-        let name = $"{path} {verb.Name}"
-        let aliases = verb.Aliases.Count == 0 ? "" : $" Also called {string.Join(", ", verb.Aliases.Select(Code))}."
-        select $"\n{(parent == Root ? "##" : "###")} {name}\n{verb.Description}{aliases}\n{Parameters(verb)}{Sections(verb, name)}");
-
-    private static string Parameters(Command command)
-    {
-        string[][] rows =
-        [
-            .. command.Arguments.Where(one => !one.Hidden).Select(one => new[] { Code(one.HelpName ?? one.Name), one.Description ?? "" }),
-            .. command.Options.Where(one => !one.Hidden).Select(one => new[] { Usage(one), one.Description + Default(one) }),
-        ];
-        return rows.Length == 0 ? "" : Table(["argument or option", "meaning"], rows);
-    }
-
-    private static string Usage(Option option) => Code(
-        $"{string.Join(", ", option.Aliases.Append(option.Name).OrderBy(name => name.Length))} {option.HelpName}".TrimEnd());
-
-    private static string Default(Option option)
-    {
-        if (option.Required)
-        {
-            return " Required.";
-        }
-
-        if (option.HasDefaultValue && option.GetDefaultValue() is (string { Length: > 0 } or long or int or true) and var value)
-        {
-            return string.Create(CultureInfo.InvariantCulture, $" Default: `{value}`.");
-        }
-
-        return "";
     }
 
     // As a line of a block, or between backticks.

@@ -1,9 +1,10 @@
+using System.Text.RegularExpressions;
 using Paxos.Node.Settings;
 using static Paxos.Testing.GeneratedPage;
 
 namespace Paxos.Node.Tests.Manual;
 
-public sealed class SettingReferenceTests
+public sealed partial class SettingReferenceTests
 {
     // The setting with which each section begins.
     private static readonly Dictionary<string, string> Sections = new()
@@ -36,7 +37,13 @@ public sealed class SettingReferenceTests
     [
         $"{Code(setting.OptionName)}<br>{Code(setting.EnvironmentName)}",
         setting.DefaultText ?? Code(setting.Default),
-        setting.Rule == SettingRule.NotEmpty ? setting.Unit : (setting.IsList ? "a list, each " : "") + setting.Rule.Requirement,
-        setting.UnderAlias is { } alias ? $"{setting.Help}. Also read as {Code(alias.EnvironmentName)}." : $"{setting.Help}.",
+        setting.Rule == SettingRule.NotEmpty ? setting.Unit : (setting.IsList ? "list: " : "") + Shortened(setting.Rule.Requirement),
+        Shortened($"{setting.Help}.") + (setting.UnderAlias is { } alias ? $" Also read as {Code(alias.EnvironmentName)}." : ""),
     ];
+
+    private static string Shortened(string text) => Repeated().Replace(text, "");
+
+    // What the page's introduction says once for all settings.
+    [GeneratedRegex(@"^a whole number from |^a duration from |, such as 5s or 1m30s$| The option alone means true\.")]
+    private static partial Regex Repeated();
 }

@@ -13,7 +13,9 @@ public sealed partial class ReferenceTests
 {
     [Fact]
     public void The_reference_has_every_field_of_the_resources() => Check(
-        "resource.md", Resource("PaxosCluster", "paxosclusters.yaml") + Resource("PaxosBackup", "paxosbackups.yaml"));
+        "resource.md",
+        new ResourceReference("PaxosCluster", "paxosclusters.yaml").Write()
+        + new ResourceReference("PaxosBackup", "paxosbackups.yaml").Write());
 
     [Fact]
     public void The_reference_has_every_metric()
@@ -24,7 +26,7 @@ public sealed partial class ReferenceTests
             $"\n## Metrics of nodes\n{Metrics(MetricsPage.Write(SampleStatus.Read(), logs, new EventCounters()))}",
             $"\n## Metrics of etcd\n{Metrics(EtcdMetrics.Write(SampleStatus.Read(), new()))}",
             "\n## Metrics of the operator\n",
-            Table(["metric", "meaning"], OperatorMetrics.Help.Select(pair => new[] { Code(pair.Key), pair.Value }))));
+            List(OperatorMetrics.Help.Select(pair => $"{Code(pair.Key)}: {pair.Value}"))));
     }
 
     [Fact]
@@ -55,53 +57,12 @@ public sealed partial class ReferenceTests
         .Where(rule => rule!["record"] is null)
         .Select(alert => ((string)alert!["alert"]!, (string?)alert["annotations"]!["runbook_url"] ?? ""));
 
-    private static string Metrics(string page) => Table(
-        ["metric", "type", "labels", "meaning"],
-        Family().Matches(page).Select(family => new[]
-        {
-            Code(family.Groups["name"].Value),
-            family.Groups["type"].Value,
-            string.Join(", ", Label().Matches(family.Groups["samples"].Value).Select(label => label.Value).Except(["le"]).Select(Code)),
-            family.Groups["help"].Value,
-        }));
-
-    private static string Resource(string kind, string file)
-    {
-        var definition = YamlJson.Read(File.ReadAllText(Path.Combine(Repository.Root, "manifests", "crd", file))).Single();
-        var parts = definition["spec"]!["versions"]![0]!["schema"]!["openAPIV3Schema"]!["properties"]!;
-        return Part("spec") + Part("status");
-
-        string Part(string name) =>
-            $"\n## {kind}: {name}\n{Table(["field", "type", "default", "meaning"], Fields(parts[name]!, name, isSpec: name == "spec"))}";
-    }
-
-    private static IEnumerable<string[]> Fields(JsonNode schema, string path, bool isSpec)
-    {
-        var required = (schema["required"]?.AsArray() ?? []).Select(name => (string?)name).ToList();
-        foreach (var (name, field) in schema["properties"]?.AsObject() ?? [])
-        {
-            var fallback = isSpec && required.Contains(name) ? "required"
-                : field!["default"] is JsonValue value ? Code(value.ToString()) : "";
-            yield return [Code($"{path}.{name}"), TypeOf(field!), fallback, (string?)field!["description"] ?? ""];
-
-            // Each role has the same template as the spec itself.
-            if (name != "podTemplate" || path == "spec")
-            {
-                foreach (var row in Fields(field["items"] ?? field, $"{path}.{name}{(field["items"] is null ? "" : "[]")}", isSpec))
-                {
-                    yield return row;
-                }
-            }
-        }
-    }
-
-    private static string TypeOf(JsonNode field) => field switch
-    {
-        _ when field["enum"] is JsonArray choices => string.Join(", ", choices.Select(choice => Code(choice!.ToString()))),
-        _ when field["items"] is { } items => $"list of {TypeOf(items)}",
-        _ when field["minimum"] is { } least && field["maximum"] is { } most => $"{least} to {most}",
-        _ => (string?)field["type"] ?? "number or string",
-    };
+    private static string Metrics(string page) => List(
+        from family in Family().Matches(page)
+        let labels = string.Join(',', Label().Matches(family.Groups["samples"].Value).Select(label => label.Value).Except(["le"]))
+        let name = family.Groups["name"].Value + (labels.Length == 0 ? "" : $"{{{labels}}}")
+        let type = family.Groups["type"].Value
+        select $"{Code(name)}{(type == "gauge" ? "" : $" ({type})")}: {family.Groups["help"].Value}");
 
     [GeneratedRegex(@"# HELP (?<name>\w+) (?<help>.*)\n# TYPE \w+ (?<type>\w+)\n(?<samples>(?:[^#].*\n)*)")]
     private static partial Regex Family();
