@@ -6,10 +6,10 @@ using Paxos.Processes;
 
 namespace Paxos.Etcd.Tests.Replicas;
 
-/// <summary>Debian's HAProxy with the configuration of the manual, in which only addresses and paths are replaced.</summary>
+/// <summary>Debian's HAProxy with the sample's configuration, in which only addresses and paths are replaced.</summary>
 internal sealed class LoadBalancer : Site
 {
-    private static readonly string[] Pages = ["docs/operate/standby.md", "docs/operate/migrate-from-etcd.md"];
+    private const string Sample = "samples/haproxy/haproxy.cfg";
 
     private readonly string folder = ServerFolder.Create();
     private readonly ConcurrentQueue<string> log = new();
@@ -54,13 +54,12 @@ internal sealed class LoadBalancer : Site
 
     private string Configure(Dictionary<string, Site?> sites)
     {
-        var page = string.Concat(Pages.Select(name => File.ReadAllText(Path.Combine(Repository.Root, name))));
-        var blocks = Regex.Matches(page, "```haproxy\n([^`]*)```").Select(block => block.Groups[1].Value).ToArray();
-        var text = blocks is [var main, var forTls, var forEtcd]
-            ? Regex.Replace(main, "defaults\n", Tls is null ? "$0" : $"$0{forTls}") + (sites["etcd"] is null ? "" : forEtcd)
-            : throw new InvalidOperationException($"The manual must have three blocks for HAProxy. It has {blocks.Length}.");
+        // The sample's optional lines have no space after their "#": one for TLS, and the others for etcd.
+        var text = File.ReadAllText(Path.Combine(Repository.Root, Sample));
+        text = Tls is null ? text : Regex.Replace(text, "#(?=default-server)", "");
+        text = sites["etcd"] is null ? text : Regex.Replace(text, "(?m)(?<=^ *)#(?! |default-server)", "");
         text = Regex.Replace(text, @"bind \S+", $"bind 127.0.0.1:{Ports[0]}").Replace("/etc/haproxy", folder, StringComparison.Ordinal);
-        return Regex.Replace(text, @" server (\S+) \S+", server =>
+        return Regex.Replace(text, @"(?m)^ +server (\S+) \S+", server =>
         {
             var name = server.Groups[1].Value;
             var port = sites[name[..^1]]?.Ports.ElementAtOrDefault(name[^1] - '1');

@@ -9,7 +9,7 @@ using Wire = Paxos.Node.Protos.Etcd;
 
 namespace Paxos.Etcd.Tests.Replicas;
 
-/// <summary><c>/readyz/writable</c>, and the manual's HAProxy that routes by it.</summary>
+/// <summary><c>/readyz/writable</c>, and the sample's HAProxy that routes by it.</summary>
 public sealed class WritableTests
 {
     private const string Writable = "/readyz/writable";

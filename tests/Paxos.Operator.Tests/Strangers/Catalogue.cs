@@ -17,7 +17,7 @@ internal sealed partial class Catalogue
     // It starts etcd itself, and no node of this store.
     private const string WayBackToEtcd = "manifests/back-to-etcd/etcd.yaml";
 
-    private static readonly string[] SampleFolders = ["manifests", "manifests/samples", "swarm"];
+    private static readonly string[] SampleFolders = ["manifests", "manifests/samples", "samples/control-plane", "swarm"];
     private static readonly string[] PageFolders = ["docs", "charts", "build/archive", "samples"];
 
     private readonly SortedDictionary<string, Deployment> found = new(StringComparer.Ordinal);

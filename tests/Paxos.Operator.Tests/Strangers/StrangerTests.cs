@@ -84,7 +84,7 @@ public sealed class StrangerTests(ITestOutputHelper output)
     [InlineData("charts/paxos-operator")]
     [InlineData("docs/operate/kubernetes.md")]
     [InlineData("docs/operate/machines.md")]
-    [InlineData("docs/operate/control-plane.md")]
+    [InlineData("samples/control-plane/static-pod.yaml as a static pod")]
     [InlineData("docs/reference/etcd-image.md")]
     [InlineData("paxosctl local up")]
     public void The_list_has_each_kind_of_deployment(string name) =>
