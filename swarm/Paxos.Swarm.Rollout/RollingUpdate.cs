@@ -1,6 +1,7 @@
 using System.Diagnostics;
 using Paxos.Administration.Failures;
 using Paxos.Administration.Reporting;
+using Paxos.Deployment.Changing;
 using Paxos.Swarm.Rollout.Docker;
 
 namespace Paxos.Swarm.Rollout;
@@ -44,6 +45,7 @@ internal sealed class RollingUpdate(
     private static readonly TimeSpan SchedulingTimeout = TimeSpan.FromSeconds(30);
 
     private readonly IProgressLine progress = context.Reporter.StartProgress();
+    private readonly RollingFacts facts = new(target);
 
     /// <summary>Whether the cluster said before the update that it does not serve.</summary>
     public bool IsDown { get; init; }
@@ -59,7 +61,7 @@ internal sealed class RollingUpdate(
             var services = await StackState.ReadExistingAsync(docker, stack, cancellationToken);
             var hosts = await SwarmHosts.ReadAsync(docker, cancellationToken);
             using var members = new StackMembers(context, services, hosts, access);
-            if (await WaitForNextAsync(members, services, hosts, timeout, cancellationToken) is not { } next)
+            if (await WaitForNextAsync(members, services, hosts, timeout, cancellationToken) is not var (next, nextLeader))
             {
                 progress.End();
                 return updateCounts.Count;
@@ -78,43 +80,33 @@ internal sealed class RollingUpdate(
 
             if (next.IsLeader)
             {
-                await members.TransferLeadershipAsync(next.Name, target: "", progress, cancellationToken);
+                await members.TransferLeadershipAsync(next.Name, nextLeader ?? "", progress, cancellationToken);
             }
 
             await ChangeAsync(service, services, hosts, timeout, cancellationToken);
+            facts.NoteReplaced(next.Name);
         }
     }
 
-    private async Task<RunningNode?> WaitForNextAsync(
+    private async Task<RollingUpdateStep.Replace?> WaitForNextAsync(
         StackMembers members, IReadOnlyList<StackService> services, SwarmHosts hosts, TimeSpan timeout, CancellationToken cancellationToken)
     {
         var clock = Stopwatch.StartNew();
         while (true)
         {
-            // Such a replica may refuse the nodes' status, and this update may be what it waits for. It serves no keys yet.
-            var isIncomplete = await members.ReadIncompleteReplicaAsync(cancellationToken) is not null;
-            var nodes = new List<RunningNode>();
-            foreach (var service in services)
-            {
-                var (isReady, isLeader, _) = isIncomplete
-                    ? new(service.Task.Runs, IsLeader: false, Reason: "")
-                    : await members.ReadNodeAsync(service, cancellationToken);
-                var isCurrent = target.IsCurrent(service, services, hosts);
-                nodes.Add(new RunningNode(service.Node, service.Role, isCurrent, service.Task.Runs, isReady == true, isLeader)
-                {
-                    IsIdle = IsDown && isReady == false,
-                });
-            }
+            var rules = await facts.ReadAsync(members, services, hosts, cancellationToken);
 
-            switch (RollingUpdatePlan.Next(nodes, allowDowntime))
+            // A node that has become ready in time still has to settle.
+            var limit = rules.FindPause()?.Cause == PauseCause.Settling ? timeout + RollingRules.ReadyTimeMin : timeout;
+            switch (RollingUpdatePlan.Next(rules, allowDowntime, IsDown))
             {
                 case RollingUpdateStep.Finish:
                     return null;
                 case RollingUpdateStep.Replace replace:
-                    return replace.Node;
+                    return replace;
                 case RollingUpdateStep.Reject rejection:
                     throw CommandFailure.Rejected(rejection.Reason);
-                case RollingUpdateStep.Wait wait when clock.Elapsed > timeout:
+                case RollingUpdateStep.Wait wait when clock.Elapsed > limit:
                     progress.End();
                     throw CommandFailure.Rejected($"The rolling update has stopped: {wait.Reason} {members.Failure}".TrimEnd()
                         + " Fix that and run the same command again.");

@@ -1,7 +1,8 @@
+using System.Globalization;
 using Paxos.Administration.Failures;
 using Paxos.Administration.Reconfiguring;
+using Paxos.Deployment.Changing;
 using Paxos.Deployment.Nodes;
-using Paxos.Node.Protos;
 using Paxos.Swarm.Rollout.Docker;
 using Paxos.Swarm.Rollout.Planning;
 using static Paxos.Swarm.Rollout.Planning.AcceptorChanges;
@@ -37,7 +38,7 @@ internal sealed class StackAcceptors(RolloutContext context, DockerCli docker, S
             return false;
         }
 
-        await ResizeAsync(members, leader.Acceptors!, changes, cancellationToken);
+        await ResizeAsync(members, AcceptorsReport.From(leader.Acceptors!), changes, cancellationToken);
         foreach (var acceptor in changes.Moving)
         {
             // A node that has moved has taken its client port to another host.
@@ -48,7 +49,8 @@ internal sealed class StackAcceptors(RolloutContext context, DockerCli docker, S
         return true;
     }
 
-    private async Task ResizeAsync(StackMembers members, AcceptorsState state, AcceptorChanges changes, CancellationToken cancellationToken)
+    private async Task ResizeAsync(
+        StackMembers members, AcceptorsReport report, AcceptorChanges changes, CancellationToken cancellationToken)
     {
         foreach (var acceptor in ListDesired(Difference.Stack).Except(changes.Moving).Except(changes.Starting))
         {
@@ -56,13 +58,13 @@ internal sealed class StackAcceptors(RolloutContext context, DockerCli docker, S
         }
 
         var surplus = Difference.Surplus(NodeNames.Acceptor);
-        if (changes.Joining.Count == 0 && surplus.Count == 0 && state.HasNames(ListMembers(Difference.Stack, state)))
+        if (surplus.Count == 0 && ToChange(Difference.Stack, report, changes.Joining).IsDone(report))
         {
             return;
         }
 
         await StartAsync(changes.Starting, cancellationToken);
-        await AdmitAsync(members.Acceptors, changes.Joining, cancellationToken);
+        await AdmitAsync(members, changes.Joining, cancellationToken);
         if (surplus.Count > 0)
         {
             await PrepareRemovalAsync(members, surplus, cancellationToken);
@@ -80,7 +82,9 @@ internal sealed class StackAcceptors(RolloutContext context, DockerCli docker, S
             return;
         }
 
-        var copies = await wait.UntilCopiesAsync(members, staying, needed: (staying.Count / 2) + 1, cancellationToken);
+        var setting = ListDesired(Difference.Stack)[0].Environment.GetValueOrDefault(NodeImage.VariableOf("trim-copies"), "1");
+        var needed = Quorums.CopiesToKeep(staying.Count, int.Parse(setting, CultureInfo.InvariantCulture));
+        var copies = await wait.UntilCopiesAsync(members, staying, needed, cancellationToken);
         foreach (var service in leaving)
         {
             if ((await members.ReadNodeAsync(service, cancellationToken)).IsLeader)
@@ -92,12 +96,11 @@ internal sealed class StackAcceptors(RolloutContext context, DockerCli docker, S
 
     private async Task MoveAsync(StackMembers members, ServicePlan acceptor, CancellationToken cancellationToken)
     {
-        var leader = members.Acceptors;
         await wait.UntilAsync(
             async () =>
             {
-                var state = await leader.ReadCompleteAsync(wait.Timeout, cancellationToken);
-                return state.Names.FirstOrDefault(name => name != acceptor.Name && state.DiskOf(name) is not { Answers: true }) is { } down
+                var report = await ReadAsync(members, cancellationToken);
+                return report.Names.FirstOrDefault(name => name != acceptor.Name && !report.Votes(name)) is { } down
                     ? $"{acceptor.Name} can move only while all other acceptors vote, and {down} does not"
                     : null;
             },
@@ -106,7 +109,7 @@ internal sealed class StackAcceptors(RolloutContext context, DockerCli docker, S
         await PrepareRemovalAsync(members, [service], cancellationToken);
         wait.Report($"{acceptor.Name} moves from {Hosts.NameOf(service.Task.Host)} to another host.");
         await StartAsync([acceptor], cancellationToken);
-        await AdmitAsync(leader, [acceptor], cancellationToken);
+        await AdmitAsync(members, [acceptor], cancellationToken);
     }
 
     private async Task StartAsync(IReadOnlyList<ServicePlan> acceptors, CancellationToken cancellationToken)
@@ -120,12 +123,11 @@ internal sealed class StackAcceptors(RolloutContext context, DockerCli docker, S
     }
 
     // Adds the joining acceptors by a membership change, which starts a new epoch. A blank disk is an empty one that can join.
-    private async Task AdmitAsync(AcceptorsConnection leader, IReadOnlyList<ServicePlan> joining, CancellationToken cancellationToken)
+    private async Task AdmitAsync(StackMembers members, IReadOnlyList<ServicePlan> joining, CancellationToken cancellationToken)
     {
         HasChanged = true;
-        var state = await WaitForDisksAsync(
-            leader, joining, (state, it) => IsReachable(state, it) || HasRemovedDisk(state, it), cancellationToken);
-        if (joining.Where(acceptor => HasRemovedDisk(state, acceptor)).ToArray() is [_, ..] withRemovedDisk)
+        var report = await WaitForDisksAsync(members, joining, acceptsRemoved: true, cancellationToken);
+        if (joining.Where(acceptor => report.HasRemovedDisk(acceptor.Name)).ToArray() is [_, ..] withRemovedDisk)
         {
             foreach (var acceptor in withRemovedDisk)
             {
@@ -133,36 +135,37 @@ internal sealed class StackAcceptors(RolloutContext context, DockerCli docker, S
                     + $"{acceptor.Name} gets a new volume.");
             }
 
-            await StartAsync([.. withRemovedDisk.Select(acceptor => acceptor.OnNewVolume(state.Epoch + 1))], cancellationToken);
-            state = await WaitForDisksAsync(leader, joining, IsReachable, cancellationToken);
+            await StartAsync([.. withRemovedDisk.Select(acceptor => acceptor.OnNewVolume((uint)report.Epoch + 1))], cancellationToken);
+            report = await WaitForDisksAsync(members, joining, acceptsRemoved: false, cancellationToken);
         }
 
-        var request = ChangeRequests.Set(state, ListMembers(Difference.Stack, state));
-        request.Replace.AddRange(request.Names.Intersect(state.Names).Where(name => state.Find(name, AcceptorStanding.Blank) is not null));
-        if (request.Replace.Count > 0 || !state.HasNames(request.Names))
+        string[] clients = [.. Difference.Services.Where(it => it.Roles.Contains(NodeNames.Client)).Select(it => it.Node)];
+        var run = new AcceptorChangeRun(members.OwnConnection, context.Reporter, clients);
+        if (await run.RunAsync(ToChange(Difference.Stack, report, joining), wait.Timeout, cancellationToken) is { } complete)
         {
-            var decided = await leader.ChangeAsync(state, request, wait.Timeout, cancellationToken);
-            var complete = await leader.WaitAsync(decided.Epoch, AcceptorsPhase.Complete, wait.Timeout, cancellationToken);
             wait.Report(complete.Summarise());
         }
     }
 
-    private async Task<AcceptorsState> WaitForDisksAsync(
-        AcceptorsConnection leader,
-        IReadOnlyList<ServicePlan> joining,
-        Func<AcceptorsState, ServicePlan, bool> isDiskReady,
-        CancellationToken cancellationToken)
+    private async Task<AcceptorsReport> WaitForDisksAsync(
+        StackMembers members, IReadOnlyList<ServicePlan> joining, bool acceptsRemoved, CancellationToken cancellationToken)
     {
-        AcceptorsState state = new();
+        AcceptorsReport? report = null;
         await wait.UntilAsync(
             async () =>
             {
-                state = await leader.ReadCompleteAsync(wait.Timeout, cancellationToken);
-                return joining.FirstOrDefault(acceptor => !isDiskReady(state, acceptor)) is { } absent
+                report = await ReadAsync(members, cancellationToken);
+                return joining.FirstOrDefault(acceptor => !IsHeard(report, acceptor.Name)) is { } absent
                     ? $"{absent.Name} has not contacted the leader with an empty disk (docker service logs {absent.Cluster}_{absent.Name})"
                     : null;
             },
             cancellationToken);
-        return state;
+        return report!;
+
+        bool IsHeard(AcceptorsReport now, string name) =>
+            now.Votes(name) || now.IsBlank(name) || (acceptsRemoved && now.HasRemovedDisk(name));
     }
+
+    private async Task<AcceptorsReport> ReadAsync(StackMembers members, CancellationToken cancellationToken) =>
+        AcceptorsReport.From(await members.Acceptors.ReadCompleteAsync(wait.Timeout, cancellationToken));
 }

@@ -41,6 +41,9 @@ public sealed class StackMembers : IDisposable
         connection = (isOwn ? own : given).ToArray() is [_, ..] all ? new(all, ConnectionTimeout) : null;
     }
 
+    /// <summary>Whether a published port or a tunnel leads to the stack's own nodes.</summary>
+    internal bool HasWay => isOwn;
+
     /// <summary>Why the latest request for a node's status failed; null if it did not.</summary>
     public string? Failure { get; private set; }
 

@@ -198,7 +198,7 @@ internal sealed class SimulatedSwarm(NodeLayout layout = NodeLayout.Separate)
             {
                 members[store].Select(it => new AcceptorDiskState
                 {
-                    Name = it.Key, Standing = AcceptorStanding.Member, Answers = !Down.Contains(it.Value.Host),
+                    Name = it.Key, Standing = AcceptorStanding.Member, Needed = true, Answers = !Down.Contains(it.Value.Host),
                 }),
             },
         };

@@ -5,6 +5,7 @@ using Paxos.Administration.Security;
 using Paxos.Cli.Commands;
 using Paxos.Cli.Reconfiguring;
 using Paxos.Cli.Streams;
+using Paxos.Deployment.Changing;
 using Paxos.Node.Protos;
 
 namespace Paxos.Cli.Local;
@@ -68,8 +69,9 @@ internal sealed class LocalAcceptors(
     public async Task<StartReport> ChangeAsync(StartReport report, IReadOnlyList<LocalNode> desired, CancellationToken cancellationToken)
     {
         using var connection = Connect();
-        var leader = new AcceptorsConnection(connection, environment) { AwaitsAcceptors = true };
-        var state = await leader.ReadCompleteAsync(timeout, cancellationToken);
+
+        // A removed disk is needed until its change is complete.
+        await new AcceptorsConnection(connection, environment).ReadCompleteAsync(timeout, cancellationToken);
 
         // The desired acceptors that are not members yet. Those that have data were removed earlier, and must be wiped to rejoin.
         StartFailure[] joining = [.. report.Failures.Where(failure => desired.Contains(failure.Node))];
@@ -79,27 +81,24 @@ internal sealed class LocalAcceptors(
             await cluster.UpAsync(timeout, cancellationToken);
         }
 
-        var request = ChangeRequests.Set(state, desired.Where(node => node.IsAcceptor).Select(node => node.Name));
-
-        // A joining acceptor whose registered disk no longer responds needs that disk replaced by its new, blank one.
-        request.Replace.AddRange(joining.Select(failure => failure.Node.Name).Where(name => state.DiskOf(name) is { Answers: false }));
-        var needsChange = request.Replace.Count > 0 || !state.HasNames(request.Names);
-        if (needsChange)
+        var change = new AcceptorChange(
+            [.. desired.Where(node => node.IsAcceptor).Select(node => node.Name)], [.. joining.Select(failure => failure.Node.Name)]);
+        string[] clients = [.. layout.Where(node => node.ClientPort is not null).Select(node => node.Name)];
+        var completed = await new AcceptorChangeRun(connection, environment, clients).RunAsync(change, timeout, cancellationToken);
+        if (completed is not null)
         {
-            var decided = await leader.ChangeAsync(state, request, timeout, cancellationToken);
-            var completed = await leader.WaitAsync(decided.Epoch, AcceptorsPhase.Complete, timeout, cancellationToken);
             foreach (var line in AcceptorsOutput.Warnings(completed.Names.Count).Prepend(completed.Summarise()))
             {
                 environment.Error.WriteLine(line);
             }
         }
 
-        var failures = joining.Length > 0 ? await cluster.WaitForAdmissionAsync(request.Names, timeout, cancellationToken) : [];
+        var failures = joining.Length > 0 ? await cluster.WaitForAdmissionAsync(change.Names, timeout, cancellationToken) : [];
         await StopAndDeleteAsync([.. layout.Except(desired)]);
         new LocalDirectory(directory.Root, desired).WriteClusterFile();
         return new StartReport(desired.Count, report.Started, [.. failures.Where(failure => desired.Contains(failure.Node))])
         {
-            HasChangedAcceptors = needsChange || layout.Count != desired.Count,
+            HasChangedAcceptors = completed is not null || layout.Count != desired.Count,
         };
     }
 

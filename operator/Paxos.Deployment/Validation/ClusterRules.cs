@@ -1,3 +1,4 @@
+using Paxos.Deployment.Changing;
 using Paxos.Deployment.Nodes;
 using Paxos.Deployment.Resource;
 
@@ -46,7 +47,7 @@ public static class ClusterRules
         const string Path = "spec.acceptors.replicas";
         if (acceptors % 2 == 0)
         {
-            var toleratedFailures = (acceptors - 1) / 2;
+            var toleratedFailures = Quorums.Spare(NodeNames.Acceptor, acceptors);
             if (spec.Acceptors.AllowEven)
             {
                 findings.AddWarning("acceptors-odd", Path,

@@ -12,7 +12,7 @@ public static class ArchivedSecrets
 {
     /// <summary>The learner that is asked now; null if there is nothing to read or save, or none can be asked.</summary>
     /// <remarks>A pod of an earlier template may lack the restore source or the key, and would find nothing.</remarks>
-    public static NodeView? FindLearner(ClusterView view) => view.Observed.AwaitsData ? null : view.OfRole(NodeNames.Learner)
+    public static NodeView? FindLearner(ClusterView view) => !view.Observed.AwaitsData.IsNo ? null : view.OfRole(NodeNames.Learner)
         .Where(node => node is { IsReady: true, IsResponding: true, HasDesiredTemplate: true })
         .OrderBy(node => node.Report!.Archive?.Uploads != true)
         .FirstOrDefault();

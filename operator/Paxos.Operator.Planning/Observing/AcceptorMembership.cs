@@ -1,4 +1,6 @@
 using k8s.Models;
+using Paxos.Deployment;
+using Paxos.Deployment.Changing;
 using Paxos.Deployment.Resource;
 using Paxos.Operator.Planning.Objects;
 
@@ -65,8 +67,12 @@ internal sealed class AcceptorMembership
             Recovery = recovery,
             FirstLearner = LearnerScaling.FindFirst(cluster, observed, recovery),
         };
-        MayBeChanging = Report is null ? Layout.All.Count > members.Count || newestEpoch > epoch : !Report.IsComplete;
-        Layout = Layout with { NeedsLearners = MayBeChanging || Layout.All.Count > members.Count };
+
+        // A disk is replaced under the same name, so without the report only the leader's own status shows such a change to its end.
+        IsChanging = Report is not null ? Fact.Of(!Report.IsComplete)
+            : Layout.All.Count > members.Count || newestEpoch > epoch ? Fact.Yes
+            : Fact.Of(NodeReports.FindLeader(observed.Reports)?.Proposer!.ChangesAcceptors);
+        Layout = Layout with { NeedsLearners = IsChanging.IsYes || Layout.All.Count > members.Count };
     }
 
     public AcceptorObjects Objects { get; }
@@ -85,8 +91,8 @@ internal sealed class AcceptorMembership
     /// <summary>Whether lost disks and hosts are replaced.</summary>
     public bool ReplacesLosses => CanChange && cluster.Spec.Acceptors.OnDataLoss.Policy == DataLossPolicy.Replace;
 
-    /// <summary>Whether the cluster may be between two sets of acceptors, and need a quorum of both.</summary>
-    public bool MayBeChanging { get; }
+    /// <summary>Whether the cluster is between two sets of acceptors, and needs a quorum of both.</summary>
+    public Fact IsChanging { get; }
 
     /// <summary>The acceptors whose StatefulSet is left over.</summary>
     public IEnumerable<int> Surplus => Objects.Deployed.Except(Layout.All.Select(identity => identity.Number));

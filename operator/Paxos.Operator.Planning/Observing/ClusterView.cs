@@ -1,6 +1,7 @@
 using k8s;
 using k8s.Models;
 using Paxos.Deployment;
+using Paxos.Deployment.Changing;
 using Paxos.Deployment.Nodes;
 using Paxos.Deployment.Resource;
 using Paxos.Operator.Planning.Objects;
@@ -132,7 +133,7 @@ public sealed class ClusterView
     /// <summary>The acceptors that are members, without those that join or have left.</summary>
     public IEnumerable<NodeView> Acceptors => OfRole(NodeNames.Acceptor).Where(node => node.IsMember);
 
-    public int Majority => Membership.Layout.Members.Count / 2 + 1;
+    public int Majority => Quorums.Majority(Membership.Layout.Members.Count);
 
     /// <summary>
     /// Whether the cluster has been bootstrapped. After that, an acceptor with an empty disk has lost its votes. Acceptors become ready

@@ -103,9 +103,11 @@ public sealed record LearnerScaling(int Replicas, string Obstacle)
     private static string FindRemovalBlocker(
         PaxosCluster cluster, ObservedState observed, AcceptorLayout acceptors, LearnerScaling remaining, DateTimeOffset now)
     {
-        if (observed.AwaitsData)
+        if (!observed.AwaitsData.IsNo)
         {
-            return "the cluster has not finished its restore or its copy.";
+            return observed.AwaitsData.IsYes
+                ? "the cluster has not finished its restore or its copy."
+                : "no client node reports whether a restore or a copy is under way.";
         }
 
         var members = acceptors.Members.Select(AcceptorNumbers.NameOf);

@@ -1,5 +1,6 @@
 using k8s.Models;
 using Paxos.Api.Status;
+using Paxos.Deployment;
 using Paxos.Deployment.Nodes;
 using Paxos.Operator.Planning.Objects;
 
@@ -72,8 +73,13 @@ public sealed class NodeView(
     public bool IsVoting => Identity.IsAcceptor && IsRunning && IsResponding && !HasSpentDisk
         && (Report!.Acceptor?.DiskState == ActiveDisk || IsVotingForLeader);
 
-    /// <summary>Whether it is an acceptor that runs and does not report a blank disk.</summary>
-    public bool MayVote => Identity.IsAcceptor && IsRunning && (Report?.Acceptor?.DiskState != BlankDisk || IsVotingForLeader);
+    /// <summary>Whether its program runs. A kubelet's report may be old, so the leader's word counts against it.</summary>
+    internal Fact Runs => IsRunning ? Fact.Yes : Pod is not null && !IsTerminating && IsVotingForLeader ? Fact.Unknown : Fact.No;
+
+    /// <summary>Whether it votes. Only a program that does not run, or that reports a blank disk, is known not to.</summary>
+    internal Fact Votes => IsVoting ? Fact.Yes
+        : Identity.IsAcceptor && !Runs.IsNo && (Report?.Acceptor?.DiskState != BlankDisk || IsVotingForLeader) ? Fact.Unknown
+        : Fact.No;
 
     public bool HasDesiredTemplate { get; } = pod?.GetAnnotation(ObjectMetadata.TemplateHash) == desiredTemplate;
 

@@ -2,6 +2,7 @@ using k8s;
 using k8s.Models;
 using Paxos.Api.Status;
 using Paxos.Deployment;
+using Paxos.Deployment.Changing;
 using Paxos.Deployment.Nodes;
 using Paxos.Deployment.Resource;
 
@@ -59,12 +60,12 @@ public sealed record ObservedState
     /// <summary>Read only while a switchover is asked for and has not ended.</summary>
     public SwitchoverEvidence Switchover { get; init; } = new(Replica: null);
 
-    /// <summary>Whether the cluster waits for its data, restores it or copies it. No node with a disk is removed meanwhile.</summary>
-    internal bool AwaitsData => Reports.Any(report => report.Mode is "Waiting" or "Restoring" or "Copying");
-
     /// <summary>Whether quotas need reconciling: the spec lists some, or the store still has some from an earlier spec.</summary>
     public bool HasQuotasToKeep(PaxosCluster cluster) =>
         cluster.Spec.Quotas.Count > 0 || Reports.Any(report => report.Learner?.Quotas.Managed > 0);
+
+    /// <inheritdoc cref="AwaitedData"/>
+    internal Fact AwaitsData => AwaitedData.Of(Reports);
 
     /// <summary>Returns the status of a node; null if it does not respond.</summary>
     public NodeReport? ReportOf(string node) => Reports.FirstOrDefault(report => report.Name == node);

@@ -71,7 +71,7 @@ public static class ReplicaConditions
 
     /// <summary>Why the cluster is neither a primary nor follows one, although its nodes are well; null if it does.</summary>
     internal static string? FindLackOfPrimary(ClusterView view) => view.Replica.Report is { Healthy: false } report
-        && (view.Observed.AwaitsData || report.State is "SourceUnreachable" or "SourceReplaced" or "SourceRefuses" or "Superseded"
+        && (view.Observed.AwaitsData.IsYes || report.State is "SourceUnreachable" or "SourceReplaced" or "SourceRefuses" or "Superseded"
             or NodeReplica.AwaitingPartner)
             ? NodeReplica.ToSentence(report.Sentence)
             : null;

@@ -1,6 +1,7 @@
 using k8s.Models;
 using Paxos.Api.Status;
 using Paxos.Deployment;
+using Paxos.Deployment.Changing;
 using Paxos.Deployment.Nodes;
 using Paxos.Deployment.Resource;
 using Paxos.Deployment.Validation;

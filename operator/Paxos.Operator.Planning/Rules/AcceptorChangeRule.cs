@@ -1,4 +1,5 @@
 using k8s.Models;
+using Paxos.Deployment.Changing;
 using Paxos.Deployment.Nodes;
 using Paxos.Operator.Planning.Actions;
 using Paxos.Operator.Planning.Objects;
@@ -36,7 +37,8 @@ internal static class AcceptorChangeRule
         var hasRemoved = view.Nodes.Any(node => node.HasLeft) || membership.Surplus.Any();
         var message = membership.Report switch
         {
-            null or { Phase: ChangePhase.Recovering } => hasRemoved || IsDue(view) || membership is { Report: null, MayBeChanging: true }
+            null or { Phase: ChangePhase.Recovering } => hasRemoved || IsDue(view)
+                || membership is { Report: null, IsChanging.IsYes: true }
                 ? $"The acceptor membership change is waiting for a leader that the operator can reach on port {NodeImage.PeerPort}."
                 : null,
             { IsComplete: false } report => $"The acceptor membership change is not complete: {report.WaitsFor}.",
@@ -72,7 +74,7 @@ internal static class AcceptorChangeRule
 
         // The full change is blocked. Try a smaller one that only swaps in the replacements that are ready.
         var replacing = joining.Where(node => node.IsMember || layout.PredecessorOf(node.Identity.Number) is not null).ToList();
-        var ready = replacing.FindAll(node => CanJoin(report, node));
+        var ready = replacing.FindAll(node => report.CanJoin(node.Identity.Name) && IsFit(node));
         if (ready.Count > 0
             && !replacing.Except(ready).Any(node => view.Now < NodeView.ToUtc(node.Claim?.Metadata.CreationTimestamp) + BatchingDelayMax))
         {
@@ -84,35 +86,32 @@ internal static class AcceptorChangeRule
     }
 
     // If a spec change was reverted and then repeated, the empty disk that the leader sees may belong to an old, retired claim.
-    private static bool CanJoin(AcceptorsReport report, NodeView node) => report.IsBlank(node.Identity.Name)
-        && node is { IsRunning: true, IsVotingForLeader: false, HasFormerClaim: false, HasLostDisk: false };
+    private static bool IsFit(NodeView node) => node is { IsRunning: true, HasFormerClaim: false, HasLostDisk: false };
 
-    // Returns what the change is waiting for; null if it was planned. The leader checks the same conditions, but its refusal would count as
-    // a failure.
+    // Returns what the change is waiting for; null if it was planned.
     private static string? TryPlan(ClusterView view, AcceptorsReport report, List<string> names, List<NodeView> joining, PlanBuilder plan)
     {
-        var joiners = joining.ConvertAll(node => node.Identity.Name);
-        var notReadyToJoin = joining.Where(node => !CanJoin(report, node)).Select(node => node.Identity.Name).ToList();
-        var notVoting = names.Except(joiners).Where(name => !report.Votes(name)).ToList();
-        var grows = names.Count > report.Names.Count;
-
-        // The PodDisruptionBudget must cover the new acceptors first, unless another controller keeps reverting it (FieldHeld).
-        var isBudgetStale = plan.Actions.Any(it => it is ApplyObject { Target: V1PodDisruptionBudget, Reason: not Reasons.FieldHeld });
-        (bool Applies, string Text)[] obstacles =
-        [
-            (names.Count < report.Names.Count && view.Observed.AwaitsData, "the cluster to finish its restore or its copy"),
-            (notReadyToJoin.Count > 0, $"{string.Join(", ", notReadyToJoin)} to respond to the leader with an empty disk"),
-            (notVoting.Count > (grows ? 0 : (names.Count - 1) / 2), $"{string.Join(", ", notVoting)} to vote"),
-            (grows && isBudgetStale, "the disruption budget"),
-            (view.Leader is null || !report.HasQuorum, "a leader with a quorum"),
-        ];
-        var obstacle = obstacles.FirstOrDefault(one => one.Applies).Text;
-        if (obstacle is null)
+        var change = new AcceptorChange(names, joining.ConvertAll(node => node.Identity.Name));
+        var unfit = joining.Where(node => !IsFit(node)).Select(node => node.Identity.Name).ToList();
+        if (change.FindObstacle(report, view.Observed.AwaitsData, unfit) is { } obstacle)
         {
-            plan.Actions.Add(new ChangeAcceptors(view.Leader!.Identity.Pod, report.Epoch, names, [.. joiners.Intersect(report.Names)]));
+            return obstacle;
         }
 
-        return obstacle;
+        // The PodDisruptionBudget must cover the new acceptors first, unless another controller keeps reverting it (FieldHeld).
+        if (change.Grows(report)
+            && plan.Actions.Any(it => it is ApplyObject { Target: V1PodDisruptionBudget, Reason: not Reasons.FieldHeld }))
+        {
+            return "the disruption budget";
+        }
+
+        if (view.Leader is not { } leader)
+        {
+            return "a leader";
+        }
+
+        plan.Actions.Add(new ChangeAcceptors(leader.Identity.Pod, report.Epoch, names, change.ListReplaced(report)));
+        return null;
     }
 
     private static void ReportBlockedChange(ClusterView view, PlanBuilder plan)

@@ -80,7 +80,8 @@ internal static class LostDiskRule
             _ when otherVoters < view.Majority =>
                 $"The disk cannot be replaced unless the other acceptors form a quorum. {Restore}.",
             { ReplacesLosses: false } => $"{Restore}, or set spec.acceptors.onDataLoss.policy to Replace.",
-            { MayBeChanging: true } when node.IsVoting => "The acceptor still votes. Keep its pod until the membership change is complete.",
+            { IsChanging.IsYes: true } when node.IsVoting =>
+                "The acceptor still votes. Keep its pod until the membership change is complete.",
             _ when node.IsVoting =>
                 $"The acceptor still votes. To have the operator replace its disk, run kubectl delete pod {node.Identity.Pod}.",
             _ => "The operator replaces the disk as soon as the leader accepts a membership change.",

@@ -1,52 +1,63 @@
+using Paxos.Deployment;
+using Paxos.Deployment.Changing;
 using Paxos.Deployment.Nodes;
 using Paxos.Operator.Planning.Actions;
 using Paxos.Operator.Planning.Observing;
 
 namespace Paxos.Operator.Planning.Rules;
 
-/// <summary>Decides whether a node can be stopped now. Every rule that replaces running pods uses it.</summary>
+/// <summary>Gives <see cref="RollingRules"/> the facts of a cluster on Kubernetes. The rules that replace outdated pods use it.</summary>
 internal static class NodeDisruption
 {
-    /// <summary>
-    /// Whether every role of the node tolerates stopping it. Once the cluster is formed, a voting acceptor can stop only if the other
-    /// voters are a majority and no other acceptor is restarting, so that the operator never stops two at once. No acceptor stops during a
-    /// membership change, which needs a quorum of both the old and the new set. Any other role needs another ready node, unless it has a
-    /// single replica.
-    /// </summary>
-    public static bool IsAllowed(ClusterView view, NodeView node) => node.Identity.Roles.All(role => RoleToleratesStop(view, node, role));
-
-    private static bool RoleToleratesStop(ClusterView view, NodeView node, string role)
+    public static RollingRules RulesFor(ClusterView view) => new([.. view.Nodes.Select(node => Describe(view, node))])
     {
-        var others = view.OfRole(role).Where(other => other != node && other.IsMember).ToList();
-        if (role != NodeNames.Acceptor)
-        {
-            return !node.IsReady || others.Count == 0 || others.Any(other => other.IsReady);
-        }
+        IsFormed = view.IsFormed ? Fact.Yes : view.MayBeFormed ? Fact.Unknown : Fact.No,
+        HasLeader = view.Leader is not null ? Fact.Yes
+            : view.OfRole(NodeNames.Proposer).Any(node => node is { IsRunning: true, IsResponding: false }) ? Fact.Unknown
+            : Fact.No,
+        IsChangingAcceptors = view.Membership.IsChanging,
+        WillGrow = view.Membership.Layout.Wanted.Count > view.Membership.Layout.Members.Count,
+        CriticalLinks = RollingRules.ListCriticalLinks(view.Leader?.Report),
+        IsPartnerAway = view.Replica.Report?.State == NodeReplica.PartnerAway,
+    };
 
-        if (view.Membership.MayBeChanging)
-        {
-            return false;
-        }
+    public static NodeView NodeOf(this ClusterView view, RollingNode node) => view.Nodes.First(it => it.Identity.Name == node.Name);
 
-        if (!node.MayVote || !view.MayBeFormed)
-        {
-            return true;
-        }
+    /// <summary>Whether an update has stopped the node while it was serving, according to the status.</summary>
+    public static bool WasStopped(ClusterView view, NodeView node) =>
+        view.Cluster.Status.Members.Any(member => member.Id == node.Identity.Name && member.Restarting == true);
 
-        // With one or two acceptors, any restart loses the quorum. Accept that interruption, unless more acceptors are about to join.
-        var willGrow = node.IsReady && view.Membership.Layout.Wanted.Count > view.Membership.Layout.Members.Count;
-        return others.Count <= 1
-            ? others.All(other => other.IsVoting) && !willGrow
-            : others.All(other => other.IsVoting || IsConsideredFailed(view, other))
-                && others.Count(other => other.IsVoting) >= view.Majority;
-    }
+    private static RollingNode Describe(ClusterView view, NodeView node) => new(node.Identity.Name, node.Identity.Role)
+    {
+        Roles = node.Identity.Roles,
+        IsMember = node.IsMember,
+        IsOutdated = node.IsOutdated,
+        Runs = node.Runs,
 
-    /// <summary>
-    /// Whether the operator does not wait for a node any more: its disk is lost, or it was not ready for longer than a start may take. A
-    /// missing pod does not count, because its StatefulSet will create it.
-    /// </summary>
-    public static bool IsConsideredFailed(ClusterView view, NodeView node) =>
+        // Kubernetes calls the pods of a dead host Ready for most of a minute.
+        IsReady = !node.IsReady ? Fact.No : node.IsResponding ? Fact.Yes : Fact.Unknown,
+        Votes = node.Votes,
+        IsLeader = node == view.Leader,
+        ReadyFor = view.Now - (node.LastTransition ?? view.Now),
+        HasFailed = HasFailed(view, node),
+        IsExcused = HasFailed(view, node) && !MayHaveBadTemplate(view, node),
+    };
+
+    // Its disk is lost, or it was not ready for longer than a start may take. A missing pod does not count, because its StatefulSet will
+    // create it.
+    private static bool HasFailed(ClusterView view, NodeView node) =>
         (!node.IsReady || !node.IsResponding)
         && ((node.Identity.IsAcceptor && node.HasLostDisk)
             || (node.Pod is not null && view.Now >= view.UnreadySinceOf(node) + PlannedWait.ProgressDeadline));
+
+    // The new template is not the cause if the node does not run it, has lost its disk, or was already down when it was replaced.
+    private static bool MayHaveBadTemplate(ClusterView view, NodeView node) =>
+        node is { HasDesiredTemplate: true, IsPodReady: false } && !(node.Identity.IsAcceptor && node.HasLostDisk)
+        && (WasStopped(view, node) || !WasReplacedOutOfTurn(view, node));
+
+    private static bool WasReplacedOutOfTurn(ClusterView view, NodeView node) => view.Nodes
+        .Where(other => other.IsMember)
+        .OrderBy(other => RollingRules.RankOf(other.Identity.Role, other == view.Leader))
+        .TakeWhile(other => other != node)
+        .Any(other => other.IsOutdated || other.CreatedAt > node.CreatedAt);
 }

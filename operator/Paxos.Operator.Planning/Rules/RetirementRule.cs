@@ -1,5 +1,6 @@
 using k8s.Models;
 using Paxos.Deployment;
+using Paxos.Deployment.Changing;
 using Paxos.Deployment.Nodes;
 using Paxos.Operator.Planning.Actions;
 using Paxos.Operator.Planning.Objects;
@@ -44,9 +45,9 @@ internal static class RetirementRule
         orderby number
         select (identity, claim);
 
-    /// <summary>Whether there are as many complete copies of the store as log trimming needs, or one on each of fewer learners.</summary>
+    /// <summary>Whether the learners that stay have enough complete copies of the store.</summary>
     public static bool HasEnoughCopies(ClusterView view) => StoreCopies.CountWithout(view, node: null)
-        >= Math.Min(NodeSettings.TrimCopiesOf(view.Cluster.Spec), view.OfRole(NodeNames.Learner).Count(node => node.IsMember));
+        >= Quorums.CopiesToKeep(view.OfRole(NodeNames.Learner).Count(node => node.IsMember), NodeSettings.TrimCopiesOf(view.Cluster.Spec));
 
     private static void RetireLearners(ClusterView view, PlanBuilder plan)
     {

@@ -1,4 +1,5 @@
-using Paxos.Deployment.Nodes;
+using System.Diagnostics;
+using Paxos.Deployment.Changing;
 using Paxos.Operator.Planning.Actions;
 using Paxos.Operator.Planning.Objects;
 using Paxos.Operator.Planning.Observing;
@@ -6,80 +7,57 @@ using Paxos.Operator.Planning.Observing;
 namespace Paxos.Operator.Planning.Rules;
 
 /// <summary>
-/// Replaces healthy outdated pods one by one: learners, acceptors, standby proposers, the leader after a leadership transfer, client nodes.
-/// The update pauses while a replaced pod is not ready, so it stops at the first pod of a bad version. A node that was already down delays
-/// the update only until the progress deadline. After that, pods that can safely stop are replaced, and the rest reported.
+/// Replaces healthy outdated pods one by one, as <see cref="RollingRules"/> allow. The update pauses while a replaced pod is not ready,
+/// so it stops at the first pod of a bad version. A node that was already down delays the update only until the progress deadline. After
+/// that, pods that can safely stop are replaced, and the rest reported.
 /// </summary>
 internal static class RollingUpdateRule
 {
-    /// <summary>How long a node must have been ready before the update continues, in case it fails right after starting.</summary>
-    public static readonly TimeSpan ReadyTimeMin = TimeSpan.FromSeconds(10);
-
-    private static readonly string[] RoleOrder = [NodeNames.Learner, NodeNames.Acceptor, NodeNames.Proposer, NodeNames.Client];
-
     public static void Apply(ClusterView view, PlanBuilder plan)
     {
         // Held workloads are StatefulSets that are waiting for their TLS Secrets.
-        if (plan.Actions.Any(action => action is DeletePod or AcceptorAction) || view.Membership.MayBeChanging
-            || plan.HeldWorkloads.Count > 0 || !view.Nodes.Any(node => node.IsOutdated) || ReportAlteredPod(view, plan)
-            || !CanContinue(view, plan))
+        if (plan.Actions.Any(action => action is DeletePod or AcceptorAction) || plan.HeldWorkloads.Count > 0
+            || !view.Nodes.Any(node => node.IsOutdated) || ReportAlteredPod(view, plan))
         {
             return;
         }
 
-        // With its pod, a node would lose a claim that is being deleted, or a volume that cannot be mounted again. ClaimRule reports both.
-        foreach (var next in InUpdateOrder(view)
-            .Where(node => node is { IsOutdated: true, IsReady: true, IsResponding: true, HasLostDisk: false })
-            .Where(node => !node.Resize.FailsOnHost))
+        var rules = NodeDisruption.RulesFor(view);
+        if (rules.FindPause() is { } pause)
         {
-            if (plan.Actions.OfType<ApplyObject>().Any(
-                apply => !Plan.IsContestedRepair(apply) && apply.Target.Metadata.Name == next.Identity.Workload))
-            {
-                // The StatefulSet needs its new template before the pod is deleted. A contested repair (of a field that another controller
-                // keeps reverting) is not waited for.
-                return;
-            }
+            ReportPause(view, pause, plan);
+            return;
+        }
 
-            if (!PodReplacement.IsRecreatedAsDesired(view, next))
+        foreach (var candidate in rules.Outdated.Where(node => node.IsReady.IsYes))
+        {
+            // With its pod, a node would lose a claim that is being deleted, or a volume that cannot be mounted again. ClaimRule reports
+            // both.
+            var next = view.NodeOf(candidate);
+            if (next.HasLostDisk || next.Resize.FailsOnHost)
             {
-                plan.AddWait(new PlannedWait(next.Identity.Name, Reasons.WorkloadNotUpdated,
-                    $"The StatefulSet {next.Identity.Workload} does not have the desired template yet.",
-                    view.UnreadySince + PlannedWait.ProgressDeadline));
-                return;
-            }
-
-            // The two ends of a broken link may depend on this node, although all three are ready.
-            if (view.Leader?.Report?.Service?.MayFail == 0 && ServiceRule.FindBrokenLink(view, except: next.Identity.Name) is { } link)
-            {
-                plan.AddWait(new PlannedWait(next.Identity.Name, Reasons.LinkDown,
-                    $"{link} {next.Identity.Name} is replaced when it works again.", view.UnreadySince + PlannedWait.ProgressDeadline));
                 continue;
             }
 
-            // Any other node that runs tells the new pod that the cluster was not down.
-            if (view.Replica.Report?.State == NodeReplica.PartnerAway && view.Nodes is [_])
+            if (!HasNewTemplate(view, next, plan))
             {
-                plan.AddWait(new PlannedWait(next.Identity.Name, Reasons.PartnerAway,
-                    $"{next.Identity.Name} is the only node, and would refuse writes after a restart until it hears its partner. If this "
-                    + $"update repairs the way to the partner, delete the pod {next.Identity.Pod}.",
-                    view.UnreadySince + PlannedWait.ProgressDeadline));
                 return;
             }
 
-            if (NodeDisruption.IsAllowed(view, next))
+            if (rules.FindObstacle(candidate) is not { } obstacle)
             {
-                Replace(view, next, plan);
+                plan.Actions.Add(Replace(next, candidate.IsLeader ? rules.NextLeader : null));
                 return;
             }
 
-            plan.AddWait(BuildBlockedWait(view, next));
+            plan.AddWait(BuildBlockedWait(view, next, obstacle));
         }
     }
 
     /// <summary>Whether an update has stopped a serving node, which is not back yet. The status keeps this between plans.</summary>
     public static bool IsRestarting(ClusterView view, Plan plan, NodeView node) =>
         (node.IsReady && plan.Actions.OfType<DeletePod>().Any(delete => delete.Node == node.Identity.Name))
-        || (WasStopped(view, node) && !(node.IsReady && node.IsUpdated));
+        || (NodeDisruption.WasStopped(view, node) && !(node.IsReady && node.IsUpdated));
 
     // A pod that is outdated although it was made from the desired template would be replaced again and again.
     private static bool ReportAlteredPod(ClusterView view, PlanBuilder plan)
@@ -96,65 +74,55 @@ internal static class RollingUpdateRule
         return true;
     }
 
-    // NodeWaitRule reports the nodes that are down.
-    private static bool CanContinue(ClusterView view, PlanBuilder plan)
+    // NodeWaitRule and AcceptorChangeRule report the other causes.
+    private static void ReportPause(ClusterView view, RollingPause pause, PlanBuilder plan)
     {
-        if (view.Leader is null || view.Nodes.Any(node => node.IsMember && (!node.IsReady || !node.IsResponding) && !CanSkip(view, node)))
+        if (pause is { Cause: PauseCause.Settling, Node: { } node })
+        {
+            plan.AddWait(new PlannedWait(
+                node.Name,
+                Reasons.Settling,
+                $"The rolling update continues when {node.Name} has been ready for ten seconds.",
+                view.Now - node.ReadyFor + PlannedWait.ProgressDeadline));
+        }
+    }
+
+    // The StatefulSet needs its new template before the pod is deleted.
+    private static bool HasNewTemplate(ClusterView view, NodeView node, PlanBuilder plan)
+    {
+        // A contested repair (of a field that another controller keeps reverting) is not waited for.
+        if (plan.Actions.OfType<ApplyObject>().Any(
+            apply => !Plan.IsContestedRepair(apply) && apply.Target.Metadata.Name == node.Identity.Workload))
         {
             return false;
         }
 
-        var newlyReady = view.Nodes.FirstOrDefault(node => node.IsReady && view.Now < (node.LastTransition ?? view.Now) + ReadyTimeMin);
-        if (newlyReady is not null)
+        if (PodReplacement.IsRecreatedAsDesired(view, node))
         {
-            plan.AddWait(new PlannedWait(
-                newlyReady.Identity.Name,
-                Reasons.Settling,
-                $"The rolling update continues when {newlyReady.Identity.Name} has been ready for ten seconds.",
-                (newlyReady.LastTransition ?? view.Now) + PlannedWait.ProgressDeadline));
+            return true;
         }
 
-        return newlyReady is null;
+        plan.AddWait(new PlannedWait(node.Identity.Name, Reasons.WorkloadNotUpdated,
+            $"The StatefulSet {node.Identity.Workload} does not have the desired template yet.",
+            view.UnreadySince + PlannedWait.ProgressDeadline));
+        return false;
     }
 
-    /// <summary>
-    /// Whether the update continues although this node is down, because the new template cannot be the cause: the node does not run it, has
-    /// lost its disk, or was already down when it was replaced. Any other failure may indicate a bad version.
-    /// </summary>
-    private static bool CanSkip(ClusterView view, NodeView node) => NodeDisruption.IsConsideredFailed(view, node)
-        && (!node.HasDesiredTemplate || node.IsPodReady || (node.Identity.IsAcceptor && node.HasLostDisk)
-            || (!WasStopped(view, node) && InUpdateOrder(view).TakeWhile(other => other != node)
-                .Any(other => other.IsOutdated || other.CreatedAt > node.CreatedAt)));
+    private static PlannedAction Replace(NodeView node, RollingNode? nextLeader) => nextLeader is null
+        ? PodReplacement.Delete(node, PodReplacement.ReasonOf(node))
+        : new RequestLeadershipTransfer(node.Identity.Name, node.Identity.Pod, nextLeader.Name, PodReplacement.ReasonOf(node));
 
-    private static bool WasStopped(ClusterView view, NodeView node) =>
-        view.Cluster.Status.Members.Any(member => member.Id == node.Identity.Name && member.Restarting == true);
-
-    private static void Replace(ClusterView view, NodeView next, PlanBuilder plan)
+    private static PlannedWait BuildBlockedWait(ClusterView view, NodeView node, StopObstacle obstacle)
     {
-        if (next == view.Leader && ChooseNextLeader(view) is { } successor)
+        var (reason, advice) = obstacle.Cause switch
         {
-            plan.Actions.Add(new RequestLeadershipTransfer(
-                next.Identity.Name, next.Identity.Pod, successor.Identity.Name, PodReplacement.ReasonOf(next)));
-        }
-        else
-        {
-            plan.Actions.Add(PodReplacement.Delete(next, PodReplacement.ReasonOf(next)));
-        }
+            StopCause.LinkDown => (Reasons.LinkDown, ""),
+            StopCause.PartnerAway =>
+                (Reasons.PartnerAway, $" If this update repairs the way to the partner, delete the pod {node.Identity.Pod}."),
+            StopCause.NoQuorum => (Reasons.NoQuorumWithoutIt, ""),
+            StopCause.NoOtherReady => (Reasons.NoOtherReady, ""),
+            _ => throw new UnreachableException(),
+        };
+        return new(node.Identity.Name, reason, obstacle.Message + advice, view.UnreadySince + PlannedWait.ProgressDeadline);
     }
-
-    private static PlannedWait BuildBlockedWait(ClusterView view, NodeView node) => new(
-        node.Identity.Name,
-        node.Identity.IsAcceptor ? Reasons.NoQuorumWithoutIt : Reasons.NoOtherReady,
-        node.Identity.IsAcceptor
-            ? $"{node.Identity.Name} cannot be replaced yet: the other voting acceptors would not be a quorum."
-            : $"{node.Identity.Name} cannot be replaced yet: no other {node.Identity.Role} is ready.",
-        view.UnreadySince + PlannedWait.ProgressDeadline);
-
-    private static IEnumerable<NodeView> InUpdateOrder(ClusterView view) => view.Nodes
-        .Where(node => node.IsMember)
-        .OrderBy(node => Array.IndexOf(RoleOrder, node.Identity.Role))
-        .ThenBy(node => node == view.Leader);
-
-    private static NodeView? ChooseNextLeader(ClusterView view) => view.OfRole(NodeNames.Proposer)
-        .FirstOrDefault(node => node != view.Leader && node is { IsOutdated: false, IsReady: true, IsResponding: true });
 }

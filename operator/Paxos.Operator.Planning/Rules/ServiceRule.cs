@@ -29,9 +29,8 @@ internal static class ServiceRule
     }
 
     /// <summary>Describes a link that the leader reports as down; null if there is none.</summary>
-    /// <param name="except">A node whose own links do not count.</param>
-    public static string? FindBrokenLink(ClusterView view, string? except = null) =>
-        view.Leader?.Report?.Health?.BrokenLinks.FirstOrDefault(ends => Array.IndexOf(ends, except) < 0) is [var one, var other]
+    public static string? FindBrokenLink(ClusterView view) =>
+        view.Leader?.Report?.Health?.BrokenLinks is [[var one, var other], ..]
             ? $"The link between {one} and {other} is down."
             : null;
 

@@ -26,7 +26,7 @@ internal static class StartWaitRule
         }
 
         // A learner that cannot read its restore source has not refused, but needs the corrected one as much.
-        var isUnstarted = view.Observed.AwaitsData && !view.Cluster.Status.HasServed();
+        var isUnstarted = view.Observed.AwaitsData.IsYes && !view.Cluster.Status.HasServed();
         plan.Actions.AddRange(ListRunning(view)
             .Where(node => node.Report is { WaitsForOwner: true } || (isUnstarted && node.Report is { Learner.Revision: <= 1 }))
             .Where(node => !node.HasDesiredTemplate && !PodReplacement.IsAltered(view, node))

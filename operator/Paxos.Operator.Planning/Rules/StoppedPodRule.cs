@@ -15,7 +15,8 @@ internal static class StoppedPodRule
 
     public static void Apply(ClusterView view, PlanBuilder plan)
     {
-        foreach (var node in view.Nodes.Where(node => node.IsOutdated && !node.IsRunning && IsStopped(view, node)))
+        var stopped = NodeDisruption.RulesFor(view).Stopped.Select(view.NodeOf);
+        foreach (var node in view.Nodes.Intersect(stopped).Where(node => IsStopped(view, node)))
         {
             if (PodReplacement.IsRecreatedAsDesired(view, node)
                 && !plan.Actions.OfType<DeletePod>().Any(planned => planned.Node == node.Identity.Name))

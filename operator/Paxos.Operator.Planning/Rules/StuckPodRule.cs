@@ -20,9 +20,10 @@ internal static class StuckPodRule
             return;
         }
 
+        var rules = NodeDisruption.RulesFor(view);
         var stuck = view.Nodes.FirstOrDefault(node => node.IsOutdated && IsStuck(view, node)
             && PodReplacement.IsRecreatedAsDesired(view, node)
-            && NodeDisruption.IsAllowed(view, node)
+            && rules.FindObstacle(rules.Nodes.First(it => it.Name == node.Identity.Name)) is null
             && !view.OfRole(node.Identity.Role).Any(other => other != node && IsStarting(view, other)));
         if (stuck is not null)
         {

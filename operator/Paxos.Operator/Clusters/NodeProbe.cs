@@ -5,6 +5,7 @@ using Grpc.Core;
 using k8s.Models;
 using Paxos.Api.Status;
 using Paxos.Deployment;
+using Paxos.Deployment.Changing;
 using Paxos.Deployment.Nodes;
 using Paxos.Node.Protos;
 using Paxos.Operator.Planning.Actions;
@@ -57,9 +58,7 @@ internal sealed class NodeProbe : INodeProbe, IDisposable
         {
             var state = await new Acceptors.AcceptorsClient(connection.Channel).GetAcceptorsAsync(
                 new GetAcceptorsRequest(), deadline: DateTime.UtcNow + Timeout, cancellationToken: cancellationToken);
-            var disks = state.Disks.Select(disk =>
-                new ReportedDisk(disk.Name, disk.DiskId, disk.Answers, disk.Needed, disk.Standing == AcceptorStanding.Blank));
-            return new AcceptorsReport(state.ClusterId, state.Epoch, state.Names, PhaseOf(state.Phase), state.WaitsFor, [.. disks]);
+            return AcceptorsReport.From(state);
         }
         catch (RpcException)
         {
@@ -139,17 +138,6 @@ internal sealed class NodeProbe : INodeProbe, IDisposable
             ? null
             : NodeReport.Parse(await response.EnsureSuccessStatusCode().Content.ReadAsStringAsync(cancellationToken));
     }
-
-    private static ChangePhase PhaseOf(AcceptorsPhase phase) => phase switch
-    {
-        AcceptorsPhase.Recovering => ChangePhase.Recovering,
-        AcceptorsPhase.Proposed => ChangePhase.Proposed,
-        AcceptorsPhase.Decided => ChangePhase.Decided,
-        AcceptorsPhase.Switched => ChangePhase.Switched,
-        AcceptorsPhase.Started => ChangePhase.Started,
-        AcceptorsPhase.Complete => ChangePhase.Complete,
-        _ => ChangePhase.Unknown,
-    };
 }
 
 /// <summary>A client for the nodes: it reads their status, and also requests membership changes and leadership transfers.</summary>

@@ -1,7 +1,6 @@
 using Paxos.Administration.Failures;
-using Paxos.Administration.Reconfiguring;
+using Paxos.Deployment.Changing;
 using Paxos.Deployment.Nodes;
-using Paxos.Node.Protos;
 
 namespace Paxos.Swarm.Rollout.Planning;
 
@@ -23,13 +22,14 @@ internal sealed record AcceptorChanges(
             return null;
         }
 
+        var report = AcceptorsReport.From(state);
         ServicePlan[] moving =
         [
-            .. desired.Where(it => difference.MustMove(it) && state.DiskOf(it.Name) is { } disk
-                    && (disk.Answers || difference.ServiceOf(it)!.Task.Runs))
-                .OrderBy(acceptor => state.DiskOf(acceptor.Name)!.Answers),
+            .. desired.Where(it => difference.MustMove(it) && report.Names.Contains(it.Name)
+                    && (report.Votes(it.Name) || difference.ServiceOf(it)!.Task.Runs))
+                .OrderBy(acceptor => report.Votes(acceptor.Name)),
         ];
-        if (moving.Length > 0 && desired.Count < 3 && !allowsDowntime)
+        if (moving.Length > 0 && Quorums.Spare(NodeNames.Acceptor, desired.Count) < 1 && !allowsDowntime)
         {
             throw CommandFailure.Rejected($"{Join(moving)} would move to an empty volume, but with {desired.Count} acceptors the quorum "
                 + "needs all of them. Scale to 3 acceptors first; or stop the node, copy its volume to the new host, and add "
@@ -38,25 +38,27 @@ internal sealed record AcceptorChanges(
 
         var others = desired.Except(moving).ToList();
         ServicePlan[] starting = [.. others.Where(it => difference.ServiceOf(it) is null || difference.MustMove(it))];
-        ServicePlan[] joining = [.. starting.Union(others.Where(it => !state.Names.Contains(it.Name) || HasRemovedDisk(state, it)))];
-        return ListMembers(difference.Stack, state).Count() > state.Names.Count
-            && others.Except(joining).Where(it => !IsReachable(state, it)).ToArray() is [_, ..] down
-                ? throw CommandFailure.Rejected($"Acceptors can be added only while all members vote, and {Join(down)} cannot. No service "
-                    + "was changed. Repair that first; 'paxosctl swarm status' shows the tasks.")
-                : new(starting, joining, moving);
+        ServicePlan[] joining = [.. starting.Union(others.Where(it => !report.Names.Contains(it.Name) || report.HasRemovedDisk(it.Name)))];
+        var change = ToChange(difference.Stack, report, joining);
+        if (!change.IsDone(report) && change.ListMissingVoters(report) is [_, ..] down)
+        {
+            var rule = change.Grows(report) ? "can be added only while all members vote" : "can change only while a majority of them vote";
+            throw CommandFailure.Rejected($"Acceptors {rule}, and {string.Join(", ", down)} cannot. No service was changed. Repair that "
+                + "first; 'paxosctl swarm status' shows the tasks.");
+        }
+
+        return new(starting, joining, moving);
     }
 
     public static IReadOnlyList<ServicePlan> ListDesired(StackPlan stack) => [.. stack.Services.Where(it => it.Role == NodeNames.Acceptor)];
 
-    /// <summary>The desired membership. It keeps members that run outside the stack, whose names are not "acceptor" and a digit.</summary>
-    public static IEnumerable<string> ListMembers(StackPlan stack, AcceptorsState state) => ListDesired(stack).Select(it => it.Name)
-        .Concat(state.Names.Where(name => name[..^1] != NodeNames.Acceptor || !char.IsAsciiDigit(name[^1])));
-
-    public static bool IsReachable(AcceptorsState state, ServicePlan acceptor) =>
-        state.DiskOf(acceptor.Name) is { Answers: true } || state.Find(acceptor.Name, AcceptorStanding.Blank) is not null;
-
-    public static bool HasRemovedDisk(AcceptorsState state, ServicePlan acceptor) =>
-        !IsReachable(state, acceptor) && state.Find(acceptor.Name, AcceptorStanding.Removed) is not null;
+    /// <summary>The change keeps members that run outside the stack, whose names are not "acceptor" and a digit.</summary>
+    public static AcceptorChange ToChange(StackPlan stack, AcceptorsReport report, IEnumerable<ServicePlan> joining) => new(
+        [
+            .. ListDesired(stack).Select(it => it.Name),
+            .. report.Names.Where(name => name[..^1] != NodeNames.Acceptor || !char.IsAsciiDigit(name[^1])),
+        ],
+        [.. joining.Select(it => it.Name)]);
 
     // Missing services may be recreated without a leader, because the cluster may need them to elect one.
     private static void CheckWithoutLeader(StackDifference difference, CommandFailure failure, bool allowsDowntime)

@@ -1,4 +1,5 @@
 using Paxos.Administration.Failures;
+using Paxos.Deployment.Changing;
 using Paxos.Deployment.Nodes;
 using Paxos.Deployment.Resource;
 
@@ -68,8 +69,8 @@ internal static class StackRules
             var total = difference.Stack.Services.Where(plan => plan.Role == role.Key).Select(plan => plan.Name)
                 .Union(difference.Services.Except(surplus).Where(service => service.Role == role.Key).Select(service => service.Node))
                 .Count();
-            var needed = role.Key == NodeNames.Acceptor ? (total / 2) + 1 : 1;
-            if (total - 1 < needed)
+            var needed = Quorums.Needed(role.Key, total);
+            if (Quorums.Spare(role.Key, total) < 1)
             {
                 throw CommandFailure.Rejected(
                     $"{string.Join(", ", role.Select(service => service.Node))} must restart, but {needed} of the {total} {role.Key}s must "

@@ -3,6 +3,7 @@ using k8s.Models;
 using Paxos.Api.Status;
 using Paxos.ControlPlane.Hosts;
 using Paxos.Deployment;
+using Paxos.Deployment.Changing;
 using Paxos.Deployment.Nodes;
 using Paxos.Operator.Clusters;
 using Paxos.Operator.Planning.Actions;

@@ -3,6 +3,7 @@ using System.Text.Json.Nodes;
 using k8s.Models;
 using Microsoft.Extensions.Time.Testing;
 using Paxos.ControlPlane.Client;
+using Paxos.Deployment.Changing;
 using Paxos.Deployment.Resource;
 using Paxos.Deployment.Schema;
 using Paxos.Deployment.Validation;
@@ -39,7 +40,7 @@ public sealed class StatusCommandTests
         var world = SimulatedClusters.Changeable();
         world.AskToMove("paxos-acceptor2-g1");
         world.Run();
-        world.Acceptors.HeldIn = Paxos.Operator.Planning.Observing.ChangePhase.Started;
+        world.Acceptors.HeldIn = ChangePhase.Started;
         world.Resize(5);
         world.Run(6);
 

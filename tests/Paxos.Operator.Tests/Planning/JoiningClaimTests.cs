@@ -1,7 +1,7 @@
 using k8s.Models;
+using Paxos.Deployment.Changing;
 using Paxos.Deployment.Resource;
 using Paxos.Operator.Planning.Actions;
-using Paxos.Operator.Planning.Observing;
 
 namespace Paxos.Operator.Tests.Planning;
 

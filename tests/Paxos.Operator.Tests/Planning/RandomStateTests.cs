@@ -191,7 +191,8 @@ public sealed class RandomStateTests
         }
 
         Assert.True(node.IsOutdated, what);
-        if (node.MayVote)
+        if (node is { Identity.IsAcceptor: true, IsRunning: true }
+            && (node.Report?.Acceptor?.DiskState != "Blank" || node.IsVotingForLeader))
         {
             var others = view.Acceptors.Where(other => other != node).ToList();
             Assert.True(others.All(other => other.IsVoting || IsLongGone(view, other)), $"{what} takes a second voter.");

@@ -1,5 +1,5 @@
+using Paxos.Deployment.Changing;
 using Paxos.Operator.Planning.Actions;
-using Paxos.Operator.Planning.Observing;
 
 namespace Paxos.Operator.Tests.Planning;
 

@@ -4,6 +4,7 @@ using k8s;
 using k8s.Models;
 using Paxos.Api.Status;
 using Paxos.Deployment.Access;
+using Paxos.Deployment.Changing;
 using Paxos.Deployment.Nodes;
 using Paxos.Deployment.Resource;
 using Paxos.Operator.Clusters;
@@ -401,10 +402,12 @@ internal sealed class SimulatedCluster
         Service = Sentence is null ? null : new(ServiceState, BrokenLinks.Count > 0 ? 0 : 1, Sentence),
         Health = new(ServesReads: true, ServesWrites: true, Mode, Problems: [], BrokenLinks),
         Alarms = Alarms,
-        Mode = Mode,
+        Mode = pod.Has(NodeNames.Client) ? Mode ?? "Primary" : null,
         Archive = Archives.GetValueOrDefault(pod.Node),
         Replica = Replicas.GetValueOrDefault(pod.Node),
-        Proposer = pod.Has(NodeNames.Proposer) ? SampleReports.Proposer(Leader == pod.Node, "0.7.1") : null,
+        Proposer = pod.Has(NodeNames.Proposer)
+            ? SampleReports.Proposer(Leader == pod.Node, "0.7.1") with { ChangesAcceptors = Acceptors.Phase != ChangePhase.Complete }
+            : null,
         Acceptor = pod.Role == NodeNames.Acceptor
             ? SampleReports.Acceptor(pod.Disk, Acceptors.FaultOf(pod) == "Blank" || !IsFormed ? "Blank" : "Active", TrimmedTo) with
             {

@@ -97,6 +97,8 @@ internal sealed class FakeClientNode : ClientNode.ClientNodeBase, IAsyncDisposab
             Acceptor = SampleReports.Acceptor("", "Active", trimmedTo: 9),
             Learner = SampleReports.Learner("", slot, slot),
             Replica = Replica,
+            Mode = "Primary",
+            UptimeMilliseconds = 192_000,
         };
         return Task.FromResult(new MemberStatusResponse { Json = status.ToJson() });
     }

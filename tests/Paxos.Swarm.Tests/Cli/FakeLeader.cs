@@ -49,5 +49,5 @@ internal sealed class FakeLeader(FakeDocker docker) : Acceptors.AcceptorsBase
     }
 
     private static AcceptorDiskState Disk(string name, AcceptorStanding standing, bool answers) =>
-        new() { Name = name, Standing = standing, Answers = answers };
+        new() { Name = name, Standing = standing, Answers = answers, Needed = standing == AcceptorStanding.Member };
 }

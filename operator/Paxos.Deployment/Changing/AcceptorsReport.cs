@@ -1,4 +1,6 @@
-namespace Paxos.Operator.Planning.Observing;
+using Paxos.Node.Protos;
+
+namespace Paxos.Deployment.Changing;
 
 /// <summary>The leader's report on acceptor membership: <c>AcceptorsState</c> of acceptors.proto, as far as planning needs it.</summary>
 /// <remarks>
@@ -18,7 +20,10 @@ public sealed record AcceptorsReport(
     /// <summary>Whether a quorum of the acceptors of <see cref="Epoch"/> is enough, without the previous set.</summary>
     public bool HasStarted => Phase is not (ChangePhase.Unknown or ChangePhase.Decided or ChangePhase.Switched);
 
-    public bool HasQuorum => Names.Count(Votes) > Names.Count / 2;
+    public bool HasQuorum => Names.Count(Votes) >= Quorums.Majority(Names.Count);
+
+    public static AcceptorsReport From(AcceptorsState state) =>
+        new(state.ClusterId, state.Epoch, state.Names, PhaseOf(state.Phase), state.WaitsFor, [.. state.Disks.Select(ReportedDisk.From)]);
 
     /// <summary>Returns the ID of the acceptor's needed disk; null if there is none.</summary>
     public string? NeededDiskOf(string name) => Disks.FirstOrDefault(disk => disk.Name == name && disk.IsNeeded)?.Id;
@@ -27,10 +32,36 @@ public sealed record AcceptorsReport(
     public bool Votes(string name) => Disks.Any(disk => disk.Name == name && disk is { IsNeeded: true, Answers: true });
 
     public bool IsBlank(string name) => Disks.Any(disk => disk.Name == name && disk is { IsBlank: true, Answers: true });
+
+    /// <summary>Whether the acceptor offers an empty disk, and its former one has stopped voting.</summary>
+    public bool CanJoin(string name) => IsBlank(name) && !Votes(name);
+
+    /// <summary>Whether all that the acceptor offers is a disk that was removed, and can never join again.</summary>
+    public bool HasRemovedDisk(string name) => !Votes(name) && !IsBlank(name) && Disks.Any(disk => disk.Name == name && disk.IsRemoved);
+
+    private static ChangePhase PhaseOf(AcceptorsPhase phase) => phase switch
+    {
+        AcceptorsPhase.Recovering => ChangePhase.Recovering,
+        AcceptorsPhase.Proposed => ChangePhase.Proposed,
+        AcceptorsPhase.Decided => ChangePhase.Decided,
+        AcceptorsPhase.Switched => ChangePhase.Switched,
+        AcceptorsPhase.Started => ChangePhase.Started,
+        AcceptorsPhase.Complete => ChangePhase.Complete,
+        _ => ChangePhase.Unknown,
+    };
 }
 
 /// <param name="Answers">Whether the disk's node responds to the leader. A member counts only if it can vote.</param>
-public sealed record ReportedDisk(string Name, string Id, bool Answers, bool IsNeeded, bool IsBlank);
+public sealed record ReportedDisk(string Name, string Id, bool Answers, bool IsNeeded, bool IsBlank, bool IsRemoved = false)
+{
+    internal static ReportedDisk From(AcceptorDiskState disk) => new(
+        disk.Name,
+        disk.DiskId,
+        disk.Answers,
+        disk.Needed,
+        IsBlank: disk.Standing == AcceptorStanding.Blank,
+        IsRemoved: disk.Standing == AcceptorStanding.Removed);
+}
 
 /// <summary>The phases of a membership change, in order. From Decided until Started, the previous acceptors are still required.</summary>
 public enum ChangePhase
