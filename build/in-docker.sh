@@ -61,7 +61,13 @@ paxosctl_in_docker() {
     # Only the commands for Swarm get the engine. Elsewhere than on Linux, the socket is that of Docker's virtual machine.
     if [[ $word == swarm || $word == *swarm://* ]]; then
       if [[ $(uname -s) == Linux ]]; then
-        [[ ${DOCKER_HOST:-} != unix://* ]] || socket=${DOCKER_HOST#unix://}
+        # Docker's own client knows whether DOCKER_HOST, DOCKER_CONTEXT or the saved context applies.
+        socket=${DOCKER_HOST:-$("${PAXOS_DOCKER:-docker}" context inspect --format '{{.Endpoints.docker.Host}}')}
+        if [[ $socket != unix://* ]]; then
+          echo "paxosctl: Docker is at '$socket', and must be on this machine, where the files are. Run this on a manager." >&2
+          return 2
+        fi
+        socket=${socket#unix://}
         group=$(stat --dereference --format %g "$socket")
       fi
       options+=(--volume "$socket:/var/run/docker.sock" --group-add "$group")

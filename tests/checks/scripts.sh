@@ -56,6 +56,15 @@ container_gets_login_and_zone() {
     && [[ $call == *--read-only*'--env TZ=Asia/Tokyo '*'--env ETCDCTL_USER '* && $call != *hunter2* && $call != *PAXOS_DOCKER* ]]
 }
 
+container_gets_engine_of_context() {
+  local call='source build/in-docker.sh; paxosctl_in_docker "$PWD" swarm status'
+  write_program context/docker '[ "$1" = context ] && echo "$ENGINE" || echo "$*"'
+  touch "$work/rootless.sock"
+  local -x PAXOS_DOCKER=$work/context/docker DOCKER_HOST='' XDG_CONFIG_HOME=$work/context
+  ENGINE=unix://$work/rootless.sock bash -uc "$call" | grep -F -- "--volume $work/rootless.sock:/var/run/docker.sock" \
+    && ! ENGINE=ssh://manager bash -uc "$call"
+}
+
 # Prints the suites that ran, and the counts. Arguments: the fingerprint, and whether to continue.
 run_sample_suites() {
   mkdir -p "$work/results"
@@ -133,6 +142,7 @@ check_scripts() {
   check "an unsupported system is named in one line" unsupported_system_is_named
   check "there, ./run.sh swarm and ./paxosctl use Docker" other_systems_use_docker
   check "that container is read-only, and gets the login and the time zone" container_gets_login_and_zone
+  check "it gets the engine of Docker's context" container_gets_engine_of_context
   check "a continued run skips only the suites that have passed" continued_run_skips_only_what_passed
   check "a suite that has long ended keeps its result" forgotten_suite_keeps_its_result
   check "a suite waits for a free place, and takes the first" suite_takes_the_first_free_place
