@@ -23,6 +23,7 @@ lay_out_deb() {
   ln -s paxosctl-operator.1.gz "$share/man/man1/kubectl-paxos.1.gz"
   install -D -m 644 -t "$share/doc/paxos-node" "$from/copyright" "$root"/{CHANGELOG,SECURITY}.md
   cp -r "$root/docs" "$share/doc/paxos-node/"
+  (cd "$root" && cp -r --parents samples/haproxy samples/control-plane "$share/doc/paxos-node/")
   write_notices paxos-node paxosctl > "$share/doc/paxos-node/THIRD-PARTY-NOTICES"
 }
 
