@@ -19,6 +19,7 @@ ARG RUNTIME=mcr.microsoft.com/dotnet/runtime-deps:10.0.12-noble-chiseled
 FROM ${BASE} AS local
 COPY roo[t] node/Dockerfil[e] /
 COPY --chown=10001:10001 dat[a] node/Dockerfil[e] /data/
+COPY --chown=10001:10001 dat[a] node/Dockerfil[e] /stamps/
 USER 10001:10001
 VOLUME /data
 # Pages, applications, other nodes.
@@ -63,6 +64,7 @@ COPY --from=build /image/notices /
 COPY --from=build /image/zones /
 COPY --from=build /image/links /usr/local/bin
 COPY --from=build --chown=10001:10001 /image/data /data
+COPY --from=build --chown=10001:10001 /image/data /stamps
 USER 10001:10001
 VOLUME /data
 EXPOSE 8000 6001 7000

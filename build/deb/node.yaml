@@ -161,6 +161,13 @@ autoCompactionRetention: 1h
 # pauses and detects failures later. Must be a whole number from 1 to 20.
 # gossipSuspicionMultiplier: 4
 
+# Names the volume of the data folder. The node refuses to start if its host has a later stamp. A Swarm deployment
+# sets it. Must be a volume's name and two whole numbers, such as acceptor1@0.0. Default: none.
+# volumeStamp:
+
+# Where the nodes of one cluster and host keep their last volume-stamp. Must be a text that is not empty.
+# stamps: /stamps
+
 # Where base backups and the log are continuously archived, for point-in-time recovery (PITR). Learners read this
 # setting, and those from here to bump-revision. Must be a folder, or s3://BUCKET/PREFIX with
 # ?endpoint=URL&region=NAME&addressing=virtual where needed. Default: none.

@@ -88,8 +88,8 @@ pack_layer() {
   pack --create --file "$folder/layer.tar" --directory "$folder/root" .
   if [[ $1 == paxos-node ]]; then
     # A new volume gets the owner of the folder that it is mounted on.
-    mkdir "$folder/data"
-    pack --append --file "$folder/layer.tar" --owner 10001 --group 10001 --directory "$folder" ./data
+    mkdir "$folder/data" "$folder/stamps"
+    pack --append --file "$folder/layer.tar" --owner 10001 --group 10001 --directory "$folder" ./data ./stamps
   elif [[ $1 == paxos-etcd ]]; then
     pack --append --file "$folder/layer.tar" --mode 1777 --directory "$folder" ./tmp
   fi

@@ -18,9 +18,9 @@ public static class GeneratedStack
         var observed = await ObserveAsync(context, resource, access, cancellationToken);
         var known = DiskRules.Recall(name, observed);
         var (cluster, former) = StackDefaults.Apply(resource, observed, known);
-        var store = RecoveryRules.FindPresent(name, observed, known);
+        var store = RecoveryRules.FindPresent(name, observed, known, followsStamps: false);
         var stack = StackGenerator.Generate(cluster);
-        stack = stack with { Services = [.. stack.Services.Select(plan => plan with { Recovery = store })] };
+        stack = stack with { Services = [.. stack.Services.Select(plan => plan with { Recovery = store, Choice = known?.Choice ?? 0 })] };
         if (!cluster.Spec.Tls.IsEnabled)
         {
             return stack;

@@ -6,7 +6,6 @@ using Paxos.Deployment.Nodes;
 using Paxos.Deployment.Resource;
 using Paxos.Node.Protos;
 using Paxos.Swarm.Rollout.Docker;
-using Paxos.Swarm.Rollout.Planning;
 
 namespace Paxos.Swarm.Rollout;
 
@@ -103,7 +102,7 @@ internal sealed class StackCredentials(
             }
 
             // A replica that has no copy yet refuses the status, and some hosts have no way to the stack at all.
-            var cannotAsk = !ports.HasWay && (await members.ReadHealthAsync(cancellationToken)).Serves == Serving.Unknown;
+            var cannotAsk = !ports.HasWay && (await members.ReadHealthAsync(cancellationToken)).CannotAsk;
             isRestored = cannotAsk && cluster.Spec.Bootstrap is { FromBackup.AllowEmpty: not true };
             return cannotAsk || cluster.Spec.ReplicaOf is not null ? null : "no learner says that it is ready";
         }

@@ -14,6 +14,9 @@ namespace Paxos.Swarm.Rollout;
 public sealed class StackDeployment(
     RolloutContext context, PaxosCluster resource, StackAccess access, DeploymentOptions options, TimeSpan timeout)
 {
+    /// <summary>One finds the last store, and one the later volumes of its acceptors. Hosts that start late may need more.</summary>
+    private const int CorrectionsMax = 5;
+
     private readonly DockerCli docker = DockerCli.FromEnvironment(context.ReadVariable);
 
     /// <summary>Whether it only plans.</summary>
@@ -28,8 +31,53 @@ public sealed class StackDeployment(
     /// <exception cref="CommandFailure">The deployment is refused, or the stack is not ready in time.</exception>
     public async Task<DeploymentResult> RunAsync(CancellationToken cancellationToken)
     {
-        var records = new StackRecords(docker, Name);
-        var observed = await new StackObserver(context, docker, resource, access).ReadAsync(records, cancellationToken);
+        var observer = new StackObserver(context, docker, resource, access);
+        for (var corrections = 0; corrections <= CorrectionsMax; corrections++)
+        {
+            var records = new StackRecords(docker, Name);
+            var observed = await observer.ReadAsync(records, cancellationToken);
+            if (options.Recovery is null && StampRules.Follow(Name, observed) is { } correction)
+            {
+                if (IsDryRun)
+                {
+                    return new(new DeploymentPlanner(resource, observed, options).Cluster, observed.Hosts, [correction.Sentence]);
+                }
+
+                await CorrectAsync(correction, observed, records, cancellationToken);
+                observed = await observer.ReadAsync(records, cancellationToken);
+            }
+
+            try
+            {
+                return await DeployAsync(observed, records, cancellationToken);
+            }
+            catch (RetiredVolumesException retired)
+            {
+                context.Reporter.Warn(retired.Message);
+            }
+        }
+
+        throw CommandFailure.Unreachable($"The nodes of '{Name}' still refuse their volumes. Run the same command again.");
+    }
+
+    // The record comes first, so that no interruption leaves a swarm that has neither the refusals nor their result.
+    private async Task CorrectAsync(
+        StampCorrection correction, StackObservation observed, StackRecords records, CancellationToken cancellationToken)
+    {
+        context.Reporter.Warn(correction.Sentence);
+        await records.SaveAsync(correction.Record, cancellationToken);
+        foreach (var service in observed.Services.Where(service => correction.Volumes.ContainsKey(service.Node)))
+        {
+            var host = observed.Hosts.HolderOf(service.Constraints);
+            await AcceptorVolumes.RecordAsync(docker, Name, service.Node, correction.Volumes[service.Node], host, cancellationToken);
+        }
+
+        await new StackServices(context, docker, access, observed, options.AllowsDowntime, timeout)
+            .RemoveAsync(Name, correction.Removed, cancellationToken);
+    }
+
+    private async Task<DeploymentResult> DeployAsync(StackObservation observed, StackRecords records, CancellationToken cancellationToken)
+    {
         var planner = new DeploymentPlanner(resource, observed, options);
         var cluster = planner.Cluster;
         if (options.Renews && !cluster.Spec.Tls.IsEnabled)
@@ -110,7 +158,10 @@ public sealed class StackDeployment(
                     record = record with { Credentials = certificates.ReadCredentials()!.Succeed(record.Credentials), Folder = root };
                     break;
                 case RemoveServices:
-                    await changes.RemoveAllAsync(Name, cancellationToken);
+                    await changes.RemoveAsync(Name, observed.Services, cancellationToken);
+                    break;
+                case RemoveStamps(var volume):
+                    await docker.RunAsync(["volume", "rm", volume], cancellationToken);
                     break;
                 case SaveRecord(var former):
                     // After an interruption between the two, the folder is known by its digest.
@@ -126,8 +177,9 @@ public sealed class StackDeployment(
                     services = await new SnapshotStart(context, docker, access, observed.Hosts, timeout)
                         .RunAsync(certificates?.Secure(stack, stage) ?? stack, image, Snapshot!, cancellationToken);
                     break;
-                case SetUsers:
+                case SetUsers(var areEnabled, _):
                     await users.ApplyAsync(services, cancellationToken);
+                    record = areEnabled ? record with { Users = [.. cluster.Spec.Auth.PresentUsers.Select(user => user.Name)] } : record;
                     break;
                 case SetQuotas:
                     await calls.SetQuotasAsync(services, cluster.Spec.Quotas, cancellationToken);
@@ -146,7 +198,7 @@ public sealed class StackDeployment(
     {
         using var members = new StackMembers(context, services, hosts, access);
         var health = await members.ReadHealthAsync(cancellationToken);
-        if (health.Serves == Serving.Unknown)
+        if (health.CannotAsk)
         {
             context.Reporter.Warn($"all containers run, but whether the store serves is unknown: {health.Reason}.");
         }

@@ -5,6 +5,7 @@ using Paxos.Administration.Failures;
 using Paxos.Administration.Reconfiguring;
 using Paxos.Administration.Reporting;
 using Paxos.Api.Status;
+using Paxos.Deployment;
 using Paxos.Deployment.Nodes;
 using Paxos.Node.Protos;
 using Paxos.Swarm.Rollout.Docker;
@@ -74,20 +75,21 @@ public sealed class StackMembers : IDisposable
     {
         if (!isOwn)
         {
-            return new(Serving.Unknown, StackEndpoints.NoWay);
+            return ClusterHealth.Unasked(StackEndpoints.NoWay);
         }
 
         try
         {
             var status = await OwnConnection.CallAsync(
                 Effect.None, (channel, options) => channel.Node.StatusAsync(new(), options), cancellationToken);
-            var serves = status.Service.State == ServiceStatus.DoesNotServe ? Serving.No : Serving.Yes;
+            var serves = Fact.Of(status.Service.State != ServiceStatus.DoesNotServe);
             var reason = PrintableText.FromText($"the cluster {status.Service.Sentence}");
             return new(serves, reason, status.ClusterId is "" ? null : status.ClusterId);
         }
         catch (CommandFailure failure)
         {
-            return new(failure.ExitCode == PaxosctlExitCode.Unreachable ? Serving.Silent : Serving.Unknown, failure.Message.TrimEnd('.'));
+            var reason = failure.Message.TrimEnd('.');
+            return failure.ExitCode == PaxosctlExitCode.Unreachable ? ClusterHealth.Silent(reason) : ClusterHealth.Unasked(reason);
         }
     }
 

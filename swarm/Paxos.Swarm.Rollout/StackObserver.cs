@@ -31,6 +31,7 @@ internal sealed class StackObserver(RolloutContext context, DockerCli docker, Pa
                 ? await docker.ReadJsonAsync(cancellationToken, "network", "inspect", network, "--format", "{{json .Options}}")
                 : null,
             Secrets = await ListAsync("secret", cancellationToken),
+            Successors = await RetiredVolumes.FindSuccessorsAsync(docker, services, hosts, cancellationToken),
             LocalVolumes = await ListAsync("volume", cancellationToken),
         };
         return services.Count > 0 || observed.FindVolume(name) is not { } volume ? observed : observed with

@@ -12,7 +12,7 @@ namespace Paxos.Swarm.Rollout;
 /// <summary>Waits until the store serves and every node is ready.</summary>
 internal sealed class StackReadiness(RolloutContext context, DockerCli docker, string stack, StackAccess access)
 {
-    private const string LogLines = "20";
+    private const int LogLines = 20;
     private const int ReasonsMax = 5;
     private static readonly TimeSpan StartTime = TimeSpan.FromSeconds(15);
     private static readonly TimeSpan PollInterval = TimeSpan.FromSeconds(1);
@@ -35,6 +35,15 @@ internal sealed class StackReadiness(RolloutContext context, DockerCli docker, s
         while (true)
         {
             var services = await StackState.ReadExistingAsync(docker, stack, cancellationToken);
+
+            // Each node's own stamp is wanted, so the others get the time to say theirs.
+            if (services.All(service => !service.HasDisk || service.Task.Runs || service.Task.Error.Length > 0)
+                && (await RetiredVolumes.FindSuccessorsAsync(docker, services, hosts, cancellationToken)).Count > 0)
+            {
+                progress.End();
+                throw new RetiredVolumesException();
+            }
+
             var (health, reasons) = await FindUnreadyAsync(services, hosts, cancellationToken);
             if (admit is not null && reasons.All(reason => reason.Service is { Role: NodeNames.Acceptor, Task.Runs: true }))
             {
@@ -45,7 +54,7 @@ internal sealed class StackReadiness(RolloutContext context, DockerCli docker, s
                 continue;
             }
 
-            if (health.Serves != Serving.Yes)
+            if (!health.Serves.IsYes)
             {
                 await CheckRefusalAsync(services, hosts, progress, cancellationToken);
             }
@@ -58,10 +67,10 @@ internal sealed class StackReadiness(RolloutContext context, DockerCli docker, s
                 context.Reporter.Warn($"{learner.Service.Node} is not ready: {PrintableText.FromText(learner.Reason)}");
             }
 
-            var state = health.Serves == Serving.Unknown && !services.All(HasWebPort) ? "containers run" : "nodes are ready";
+            var state = health.CannotAsk && !services.All(HasWebPort) ? "containers run" : "nodes are ready";
             progress.Show($"{services.Count - reasons.Count} of {services.Count} {state}.");
-            if ((reasons.Count == 0 && health.Serves != Serving.No)
-                || (health.Serves == Serving.Yes && await AreStrandedAsync([.. reasons.Select(it => it.Service)], cancellationToken)))
+            if ((reasons.Count == 0 && !health.Serves.IsNo)
+                || (health.Serves.IsYes && await AreStrandedAsync([.. reasons.Select(it => it.Service)], cancellationToken)))
             {
                 progress.End();
                 return services;
@@ -70,7 +79,7 @@ internal sealed class StackReadiness(RolloutContext context, DockerCli docker, s
             if (clock.Elapsed > timeout || (clock.Elapsed > ImageTimeout && reasons.Any(reason => reason.Service.Task.LacksImage)))
             {
                 progress.End();
-                var summary = health.Serves == Serving.No ? $" {health.Reason}." : "";
+                var summary = health.Serves.IsNo ? $" {health.Reason}." : "";
                 throw CommandFailure.Unreachable(
                     $"Not ready after {clock.Elapsed.TotalSeconds:0} s:{summary}{await DescribeAsync(reasons, cancellationToken)}");
             }
@@ -100,19 +109,19 @@ internal sealed class StackReadiness(RolloutContext context, DockerCli docker, s
 
         // Such a replica refuses other calls, and the table that follows says what it waits for.
         var health = !services.Any(service => service.Task.Runs && service.Roles.Contains(NodeNames.Client))
-            ? new(Serving.Silent, "no client node runs")
+            ? ClusterHealth.Silent("no client node runs")
             : await members.ReadIncompleteReplicaAsync(cancellationToken) is null ? await members.ReadHealthAsync(cancellationToken)
-            : new(Serving.Unknown, "the replica has no copy yet");
+            : ClusterHealth.Unasked("the replica has no copy yet");
         var reasons = new List<(StackService Service, string Reason)>();
         foreach (var service in services)
         {
-            var reason = health.Serves switch
+            var reason = health switch
             {
                 _ when !service.Task.Runs => service.Task.Error.Length > 0 ? service.Task.Error : $"its task is {service.Task.State}",
                 _ when HasWebPort(service) =>
                     await ProbeAsync(service, hosts, cancellationToken) is { } failure && !await IsReadyAsync(service) ? failure : null,
-                Serving.Unknown => null,
-                Serving.Silent => health.Reason,
+                { CannotAsk: true } => null,
+                { Serves.IsUnknown: true } => health.Reason,
                 _ => await members.ReadNodeAsync(service, cancellationToken) is { IsReady: not true } node ? node.Reason : null,
             };
             reasons.AddRange(reason is null ? [] : [(service, reason)]);
@@ -122,7 +131,7 @@ internal sealed class StackReadiness(RolloutContext context, DockerCli docker, s
 
         // This machine may have no way to a published port.
         async Task<bool> IsReadyAsync(StackService service) =>
-            health.Serves == Serving.Yes && await members.ReadNodeAsync(service, cancellationToken) is { IsReady: true };
+            health.Serves.IsYes && await members.ReadNodeAsync(service, cancellationToken) is { IsReady: true };
     }
 
     // Swarm finds no host for a moment during each restart too, while the former container has the ports.
@@ -148,9 +157,7 @@ internal sealed class StackReadiness(RolloutContext context, DockerCli docker, s
             text.Append($"\n{service.Name}: {reason}. Task: {service.Task.State} {service.Task.Error}");
 
             // Docker waits for ever for the log of a host that is down.
-            var log = service.Task.FindsNoHost
-                ? []
-                : await docker.ReadLinesAsync(cancellationToken, "service", "logs", "--raw", "--tail", LogLines, service.Name);
+            var log = service.Task.FindsNoHost ? [] : await docker.ReadLogAsync(service.Name, LogLines, cancellationToken);
             text.Append(string.Concat(log.Select(line => $"\n    {line}")));
         }
 

@@ -55,14 +55,14 @@ internal sealed class StackServices(
     }
 
     /// <summary>Waits until the nodes have stopped, because they would draw new ones of the same names into their cluster.</summary>
-    public async Task RemoveAllAsync(string stack, CancellationToken cancellationToken)
+    public async Task RemoveAsync(string stack, IEnumerable<StackService> services, CancellationToken cancellationToken)
     {
-        string[] names = [.. observed.Services.Select(service => service.Name)];
+        string[] names = [.. services.Select(service => service.Name)];
         await docker.RunAsync(["service", "scale", "--detach", .. names.Select(name => $"{name}=0")], cancellationToken);
         var reachable = observed.Hosts.All.Where(host => host.IsUp).Select(host => host.Id).ToHashSet();
         await wait.UntilAsync(
             async () => (await StackState.ReadAsync(docker, stack, cancellationToken))
-                .Where(service => service.Task.HasContainer && reachable.Contains(service.Task.Host))
+                .Where(service => names.Contains(service.Name) && service.Task.HasContainer && reachable.Contains(service.Task.Host))
                 .Select(service => $"{service.Node} still runs").FirstOrDefault(),
             cancellationToken);
         await docker.RunAsync(["service", "rm", .. names], cancellationToken);
@@ -106,7 +106,7 @@ internal sealed class StackServices(
         // A cluster whose learners refuse to start serves nobody, and no node would become ready for a rolling update.
         var ports = new LearnerPorts(docker, access, observed.Hosts, change.Difference.Services);
         var isAtOnce = allowDowntime
-            || (observed.Health.Serves != Serving.Yes && await ports.FindRefusalAsync(cancellationToken) is not null);
+            || (!observed.Serves.IsYes && await ports.FindRefusalAsync(cancellationToken) is not null);
         var lines = change.Difference.Describe(services).Prepend($"Changes {(isAtOnce ? "at once" : "one after another")}:");
         context.Reporter.Warn(string.Join('\n', lines));
         if (isAtOnce)
@@ -118,7 +118,7 @@ internal sealed class StackServices(
 
         var update = new RollingUpdate(context, docker, change.Difference.Stack.Cluster, access, change, allowDowntime: false)
         {
-            IsDown = observed.Health.Serves == Serving.No,
+            IsDown = observed.Health.Serves.IsNo,
         };
         await update.RunAsync(timeout, cancellationToken);
     }

@@ -11,6 +11,7 @@ public sealed class StackUpgrade(RolloutContext context, DockerCli docker, strin
     : IRollingUpdateTarget
 {
     private string pinnedImage = "";
+    private StackRecord? record;
 
     public string Goal => image;
 
@@ -28,6 +29,7 @@ public sealed class StackUpgrade(RolloutContext context, DockerCli docker, strin
             await CheckVersionChangeAsync(version, services, hosts, cancellationToken);
         }
 
+        record = await new StackRecords(docker, stack).ReadAsync(cancellationToken);
         pinnedImage = await new ImageResolver(context.Reporter, docker, hosts).ResolveAsync(image, cancellationToken);
         await new PinnedBuilds(docker, stack).KeepAsync(services, pinnedImage, cancellationToken);
         return await new RollingUpdate(context, docker, stack, access, this, allowDowntime).RunAsync(timeout, cancellationToken);
@@ -59,6 +61,7 @@ public sealed class StackUpgrade(RolloutContext context, DockerCli docker, strin
             options.AddRange("--label-add", label, "--container-label-add", label);
             options.AddRange(settings.Added.SelectMany(variable => new[] { "--env-add", variable }));
             options.AddRange(settings.Removed.SelectMany(variable => new[] { "--env-rm", variable }));
+            options.AddRange(StampVolume.ListUpgradeOptions(stack, service.Spec, version, record?.Choice));
         }
 
         options.AddRange(constraints.SelectMany(constraint => new[] { "--constraint-add", constraint }));

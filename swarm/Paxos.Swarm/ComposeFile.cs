@@ -1,7 +1,6 @@
 using System.Globalization;
 using System.Text.Json.Nodes;
 using Paxos.Deployment;
-using Paxos.Deployment.Nodes;
 using Paxos.Deployment.Resource;
 using Paxos.Deployment.Yaml;
 using static Paxos.Deployment.JsonNodes;
@@ -39,25 +38,21 @@ public static class ComposeFile
                 ("labels", new JsonObject { [ClusterLabels.Cluster] = stack.Cluster })),
         }),
         ("volumes", Fields(
-            [.. stack.Services.Where(service => service.HasDisk).Select(service => (service.Volume, (JsonNode?)Volume(service)))])),
+            from mount in stack.Services.SelectMany(service => service.Mounts).DistinctBy(mount => mount.Volume)
+            select (mount.Volume, (JsonNode?)Volume(mount)))),
         ("secrets", Secrets(stack).NullIfEmpty()));
 
     private static JsonObject Service(ServicePlan service) => Fields(
         ("image", service.PinnedImage ?? service.Image),
         ("hostname", service.Name),
         ("command", new JsonArray("--name", service.Name)),
-        ("environment", Escaped(service.Environment)),
+        ("environment", Escaped(service.Variables)),
         ("networks", !service.HasAlias ? new JsonArray(Network) : new JsonObject
         {
             [Network] = new JsonObject { ["aliases"] = new JsonArray(ServiceAlias.Of(service.Cluster, service.Name)) },
         }),
         ("ports", service.Ports.Count == 0 ? null : new JsonArray([.. service.Ports.Select(Port)])),
-        ("volumes", !service.HasDisk ? null : new JsonArray(new JsonObject
-        {
-            ["type"] = "volume",
-            ["source"] = service.Volume,
-            ["target"] = NodeImage.DataFolder,
-        })),
+        ("volumes", new JsonArray([.. service.Mounts.Select(VolumeMount)]).NullIfEmpty()),
         ("secrets", new JsonArray([.. service.Secrets.Select(SecretMount)]).NullIfEmpty()),
         ("read_only", true),
         ("cap_drop", new JsonArray("ALL")),
@@ -72,6 +67,13 @@ public static class ComposeFile
         ("logging", !service.LimitsLog ? null : new JsonObject { ["driver"] = LogDriver, ["options"] = Escaped(ServicePlan.LogOptions) }),
         ("labels", Escaped(service.Labels)),
         ("deploy", Deploy(service)));
+
+    private static JsonObject VolumeMount(ServiceMount mount) => new()
+    {
+        ["type"] = "volume",
+        ["source"] = mount.Volume,
+        ["target"] = mount.Target,
+    };
 
     private static JsonObject SecretMount(ServiceSecret secret) => new()
     {
@@ -153,10 +155,10 @@ public static class ComposeFile
         return $"{memory.Whole}b";
     }
 
-    private static JsonObject Volume(ServicePlan service) => new()
+    private static JsonObject Volume(ServiceMount mount) => new()
     {
         ["driver"] = "local",
-        ["labels"] = Escaped(service.VolumeLabels),
+        ["labels"] = Escaped(mount.Labels),
     };
 
     private static string Seconds(TimeSpan time) => $"{time.TotalSeconds}s";

@@ -1,6 +1,5 @@
 using System.Text.Json.Nodes;
 using Paxos.Deployment;
-using Paxos.Deployment.Nodes;
 
 namespace Paxos.Swarm;
 
@@ -51,9 +50,9 @@ public static class DockerServiceSpec
         ["Labels"] = Labels(service.Cluster, service.Labels),
         ["Args"] = new JsonArray("--name", service.Name),
         ["Hostname"] = service.Name,
-        ["Env"] = service.Environment.Select(variable => $"{variable.Key}={variable.Value}").Order(StringComparer.Ordinal).ToJsonArray(),
+        ["Env"] = service.Variables.Select(variable => $"{variable.Key}={variable.Value}").Order(StringComparer.Ordinal).ToJsonArray(),
         ["ReadOnly"] = true,
-        ["Mounts"] = service.HasDisk ? new JsonArray(Mount(service)) : [],
+        ["Mounts"] = new JsonArray([.. service.Mounts.Select(mount => Mount(service.Cluster, mount))]),
         ["Secrets"] = new JsonArray([.. service.Secrets.Select(Secret)]),
         ["StopGracePeriod"] = Nanoseconds(ServicePlan.StopGracePeriod),
         ["Healthcheck"] = new JsonObject
@@ -67,14 +66,14 @@ public static class DockerServiceSpec
         ["CapabilityDrop"] = new JsonArray("ALL"),
     };
 
-    private static JsonObject Mount(ServicePlan service) => new()
+    private static JsonObject Mount(string stack, ServiceMount mount) => new()
     {
         ["Type"] = "volume",
-        ["Source"] = $"{service.Cluster}_{service.Volume}",
-        ["Target"] = NodeImage.DataFolder,
+        ["Source"] = $"{stack}_{mount.Volume}",
+        ["Target"] = mount.Target,
         ["VolumeOptions"] = new JsonObject
         {
-            ["Labels"] = Labels(service.Cluster, service.VolumeLabels),
+            ["Labels"] = Labels(stack, mount.Labels),
             ["DriverConfig"] = new JsonObject { ["Name"] = "local" },
         },
     };

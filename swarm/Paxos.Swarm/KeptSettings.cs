@@ -1,3 +1,4 @@
+using System.Globalization;
 using System.Text.Json.Nodes;
 using Paxos.Deployment.Nodes;
 
@@ -15,6 +16,8 @@ public static class KeptSettings
 
     /// <summary>The variable with the seeds: the acceptors that a starting node contacts first.</summary>
     private const string Seeds = "PAXOS_ACCEPTORS";
+
+    private const string EpochWord = "-epoch";
 
     /// <summary>Returns the desired service with the running one's volume, volume labels, join-only setting and acceptors.</summary>
     /// <param name="running">The service's <c>Spec</c> as <c>docker service inspect</c> shows it.</param>
@@ -68,14 +71,19 @@ public static class KeptSettings
     public static string? SecretOf(JsonNode spec, string setting) =>
         (string?)ListOf(spec, "Secrets").FirstOrDefault(secret => (string?)secret!["File"]?["Name"] == setting)?["SecretName"];
 
-    private static string VolumePrefix(ServicePlan acceptor) => $"{acceptor.FirstVolume}-epoch";
+    /// <summary>The data volume of a running service, by its name within the stack; null if it has none.</summary>
+    public static string? VolumeOf(JsonNode spec, string cluster) =>
+        SourceOf(spec)?.Split('_') is [var stack, var volume] && stack == cluster ? volume : null;
+
+    /// <summary>The epoch in a name that <see cref="OnNewVolume"/> generated; 0 for another.</summary>
+    public static uint EpochOf(string volume) =>
+        volume.Split(EpochWord) is [_, var number] && uint.TryParse(number, CultureInfo.InvariantCulture, out var epoch) ? epoch : 0;
+
+    private static string VolumePrefix(ServicePlan acceptor) => acceptor.FirstVolume + EpochWord;
 
     // A starting node must reach one of its seed acceptors, so the list must be longer than the number of tolerated failures.
     private static bool HasEnoughSeeds(string[] seeds, string[] acceptors) =>
         seeds.Length > (acceptors.Length - 1) / 2 && seeds.Zip(acceptors).All(pair => pair.First == pair.Second);
-
-    private static string? VolumeOf(JsonNode spec, string cluster) =>
-        SourceOf(spec)?.Split('_') is [var stack, var volume] && stack == cluster ? volume : null;
 
     private static string? SourceOf(JsonNode spec) => (string?)MountOf(spec)?["Source"];
 

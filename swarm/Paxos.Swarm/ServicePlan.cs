@@ -1,6 +1,7 @@
 using Paxos.Deployment;
 using Paxos.Deployment.Nodes;
 using Paxos.Deployment.Resource;
+using Paxos.Primitives;
 
 namespace Paxos.Swarm;
 
@@ -59,6 +60,13 @@ public sealed record ServicePlan
     /// <summary>The volume's name within the stack. It is the first one, unless the node rejoined with a new volume.</summary>
     public string Volume { get => field ?? FirstVolume; init; }
 
+    /// <summary>See <see cref="VolumeStamp.Choice"/>.</summary>
+    public long Choice { get; init; }
+
+    /// <summary>Null for a node without a disk, or of a version without stamps.</summary>
+    public VolumeStamp? Stamp =>
+        HasDisk && NodeVersion.IsAtLeast(ImageName.Tag(Image), NodeVersion.VolumeStamps) ? StampVolume.StampOf(Volume, Choice) : null;
+
     /// <summary>The image as the resource names it.</summary>
     public required string Image { get; init; }
 
@@ -66,6 +74,17 @@ public sealed record ServicePlan
     public string? PinnedImage { get; init; }
 
     public required IReadOnlyDictionary<string, string> Environment { get; init; }
+
+    /// <summary>All of the container's variables: <see cref="Environment"/>, and the stamp.</summary>
+    public IReadOnlyDictionary<string, string> Variables =>
+        Stamp is { } stamp ? this.With(StampVolume.Variable, stamp.ToString()).Environment : Environment;
+
+    /// <summary>The data volume and that of the stamps, as far as the node has them.</summary>
+    public IReadOnlyList<ServiceMount> Mounts =>
+    [
+        .. HasDisk ? [new(Volume, NodeImage.DataFolder, VolumeLabels)] : Array.Empty<ServiceMount>(),
+        .. Stamp is not null ? [new(StampVolume.Name, NodeImage.StampsFolder, StampVolume.LabelsOf(Cluster))] : Array.Empty<ServiceMount>(),
+    ];
 
     public required IReadOnlyDictionary<string, string> Labels { get; init; }
 
@@ -104,6 +123,9 @@ public sealed record ServicePlan
         [ClusterLabels.Node] = node,
     };
 }
+
+/// <param name="Volume">Its name within the stack.</param>
+public sealed record ServiceMount(string Volume, string Target, IReadOnlyDictionary<string, string> Labels);
 
 /// <summary>A port of the container that is open on the host.</summary>
 /// <param name="Mode"><c>host</c>: on the node's own host; <c>ingress</c>: on every host.</param>

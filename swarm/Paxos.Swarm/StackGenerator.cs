@@ -65,6 +65,9 @@ public sealed record StackPlan(
     /// <summary>The first Docker version that supports a health check's start interval.</summary>
     private const int StartIntervalEngine = 27;
 
+    /// <summary>Whether <see cref="AdaptTo"/> sets this field of a <see cref="ServiceDifference"/>, and no resource does.</summary>
+    public static bool DependsOnEngine(string field) => field.Split('.')[0] is "Healthcheck" or "LogDriver";
+
     /// <summary>Adapts the stack to the Docker engine that will run it.</summary>
     /// <param name="loggingDriver">Docker's default driver.</param>
     public StackPlan AdaptTo(string loggingDriver, int engineMajor) => this with

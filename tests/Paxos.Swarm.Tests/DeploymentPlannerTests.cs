@@ -14,12 +14,12 @@ public sealed class DeploymentPlannerTests
     private static readonly DeploymentOptions Usual = new(AllowsDowntime: false);
     private static readonly DeploymentOptions FromSnapshot = Usual with { Recovery = RecoverySource.Snapshot, Snapshot = "upload" };
     private static readonly DeploymentOptions FromNothing = Usual with { Recovery = RecoverySource.Empty };
-    private static readonly ClusterHealth NoWay = new(Rollout.Planning.Serving.Unknown, "no way leads to a node");
+    private static readonly ClusterHealth NoWay = ClusterHealth.Unasked("no way leads to a node");
     private static readonly CredentialsRecord NewFolder = new(Generation: 0, "first", ["ca"]);
 
     private SimulatedSwarm swarm = new();
 
-    public static TheoryData<int> Seeds => [.. TestRun.Seeds(TestRun.IsLong ? 300 : 4)];
+    public static TheoryData<int> Seeds => [.. TestRun.Seeds(TestRun.IsLong ? 300 : 8)];
 
     [Theory]
     [InlineData("213", "12", "is in the volumes of acceptor1 on n1, acceptor2 on n2, acceptor3 on n3, learner1 on n1, learner2 on n2.")]
@@ -89,7 +89,7 @@ public sealed class DeploymentPlannerTests
     public void A_store_that_cannot_be_asked_is_replaced_only_if_Swarm_knows_that_too_few_nodes_run(bool isSilent)
     {
         var store = Start(On("123", "12"));
-        swarm.Unasked = isSilent ? NoWay with { Serves = Rollout.Planning.Serving.Silent } : NoWay;
+        swarm.Unasked = isSilent ? ClusterHealth.Silent("no node responds") : NoWay;
         swarm.Down.Add("n3");
         Assert.Contains("'paxos' may serve", TryDeploy(On("144", "14"), FromNothing), StringComparison.Ordinal);
         Assert.Equal(store, swarm.Serving);
@@ -131,22 +131,80 @@ public sealed class DeploymentPlannerTests
     }
 
     [Theory]
+    [InlineData(null)]
+    [InlineData("n1")]
+    public void A_new_swarm_finds_the_last_store_from_any_manager(string? manager)
+    {
+        Start(At("123", "12"));
+        swarm.RemoveStack();
+        swarm.Deploy(At("123", "12"), FromNothing, NewFolder);
+        var store = swarm.Serving;
+        swarm.LoseSwarm();
+        swarm.Manager = manager;
+
+        Assert.Equal(store, Start(At("123", "12")));
+    }
+
+    [Fact]
+    public void A_new_swarm_that_mixes_up_its_hosts_forms_no_empty_store()
+    {
+        var store = Start(At("123", "12"));
+        swarm.LoseSwarm();
+
+        TryDeploy(At("231", "34"));
+        Assert.Null(swarm.Serving);
+        swarm.RemoveStack();
+
+        Assert.Equal(store, Start(At("123", "12")));
+    }
+
+    [Fact]
+    public void A_store_that_cannot_be_asked_loses_no_learner_and_no_needed_host()
+    {
+        Start(At("123", "12"));
+        swarm.Unasked = NoWay;
+        Assert.Contains("learner2 would be removed", TryDeploy(At("123", "1")), StringComparison.Ordinal);
+        swarm.Down.Add("n1");
+
+        var failure = TryDeploy(At("123", "1"), new(AllowsDowntime: true));
+
+        Assert.Contains("The store would stop", failure, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void Services_on_other_volumes_than_the_recorded_ones_are_not_rolled_into_that_store()
+    {
+        Start(At("123", "12", "0.8.0"));
+        swarm.RecordRecovery(7);
+
+        Assert.Contains("runs on the volumes original", TryDeploy(At("123", "12", "0.8.0")), StringComparison.Ordinal);
+    }
+
+    [Theory]
     [MemberData(nameof(Seeds))]
     public void After_recoveries_reverts_and_lost_swarms_only_the_store_that_was_chosen_last_serves(int seed)
     {
         var random = new Random(seed);
-        swarm = new(seed % 2 == 0 ? NodeLayout.Combined : NodeLayout.Separate) { Manager = "n1" };
-        var file = On("123", "12", seed % 2 == 0 ? NodeLayout.Combined : NodeLayout.Separate);
-        var stores = new Dictionary<long, string> { [0] = Start(file) };
+        var layout = seed % 2 == 0 ? NodeLayout.Combined : NodeLayout.Separate;
+
+        // Nodes of 0.8.0 leave no stamps, so only a manager with volumes knows of their recoveries.
+        var hasStamps = seed % 4 != 3;
+        var names = "123".ToCharArray();
+        swarm = new(layout) { Manager = "n1" };
+        var stores = new Dictionary<long, string> { [0] = Start(File()) };
         var chosen = 0L;
         for (var step = 0; step < 30; step++)
         {
-            Action[] events = [swarm.RemoveStack, swarm.LoseSwarm, () => swarm.Unasked = NoWay, () => swarm.Unasked = null];
+            Action[] events =
+            [
+                swarm.RemoveStack, swarm.LoseSwarm, () => swarm.Unasked = NoWay, () => swarm.Unasked = null, Rename,
+                () => swarm.Manager = hasStamps && random.Next(2) == 0 ? null : "n1",
+            ];
             events[random.Next(events.Length)]();
             var earlier = Usual with { Recovery = RecoverySource.Volumes, Volumes = stores.Keys.ElementAt(random.Next(stores.Count)) };
             var options = new[] { Usual, Usual, FromNothing, earlier }[random.Next(4)];
             var served = swarm.Serving;
-            var refusal = TryDeploy(file, options);
+            var refusal = TryDeploy(File(), options);
             if (refusal is null && options.Recovery is not null)
             {
                 Assert.True(served is null, $"Step {step} has replaced a store that served.");
@@ -155,6 +213,16 @@ public sealed class DeploymentPlannerTests
             }
 
             Assert.Equal(stores[chosen], refusal is null ? swarm.Serving : swarm.Serving ?? stores[chosen]);
+        }
+
+        PaxosCluster File() => At(new(names), new(names[..2]), hasStamps ? "0.9.0" : "0.8.0", layout);
+
+        // The hosts n1 to n3 take the names n5 to n7, and back.
+        void Rename()
+        {
+            var host = random.Next(names.Length);
+            names[host] = (char)(names[host] < '5' ? names[host] + 4 : names[host] - 4);
+            swarm.Rename(SimulatedSwarm.HostNames[host], $"n{names[host]}");
         }
     }
 
@@ -173,7 +241,7 @@ public sealed class DeploymentPlannerTests
 
         Assert.Equal((null, true), (swarm.Serving, swarm.AwaitsSnapshot));
         var first = swarm.Record!.Recovery;
-        swarm.Unasked = new(Rollout.Planning.Serving.Silent, "client1 cannot serve now: the cluster serves nobody until it is restored");
+        swarm.Unasked = ClusterHealth.Silent("client1 cannot serve now: the cluster serves nobody until it is restored");
         Assert.Null(TryDeploy(At("123", "12"), FromSnapshot));
         Assert.NotEqual(first, swarm.Record!.Recovery);
     }
@@ -289,9 +357,9 @@ public sealed class DeploymentPlannerTests
         static string[] Names(string hosts) => [.. hosts.Select(number => $"n{number}")];
     }
 
-    private static PaxosCluster At(string acceptors, string learners, string version = "0.9.0")
+    private static PaxosCluster At(string acceptors, string learners, string version = "0.9.0", NodeLayout layout = NodeLayout.Separate)
     {
-        var cluster = On(acceptors, learners);
+        var cluster = On(acceptors, learners, layout);
         return cluster with { Spec = cluster.Spec with { Version = version } };
     }
 

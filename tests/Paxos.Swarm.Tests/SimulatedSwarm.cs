@@ -3,9 +3,9 @@ using Paxos.Deployment;
 using Paxos.Deployment.Nodes;
 using Paxos.Deployment.Resource;
 using Paxos.Node.Protos;
+using Paxos.Primitives;
 using Paxos.Swarm.Rollout.Docker;
 using Paxos.Swarm.Rollout.Planning;
-using Verdict = Paxos.Swarm.Rollout.Planning.Serving;
 
 namespace Paxos.Swarm.Tests;
 
@@ -21,6 +21,7 @@ internal sealed class SimulatedSwarm(NodeLayout layout = NodeLayout.Separate)
     private readonly Dictionary<(string Host, string Volume), string> volumes = [];
     private readonly Dictionary<string, Dictionary<string, (string Host, string Volume)>> members = [];
     private readonly Dictionary<string, string> renamed = [];
+    private readonly Dictionary<string, Dictionary<string, VolumeStamp>> stamps = HostNames.ToDictionary(name => name, _ => NoStamps());
     private IReadOnlyList<ServicePlan> plans = [];
     private DateTimeOffset now = DateTimeOffset.UnixEpoch.AddYears(57);
     private CredentialsRecord? deployed;
@@ -74,6 +75,9 @@ internal sealed class SimulatedSwarm(NodeLayout layout = NodeLayout.Separate)
     /// <summary>Makes the record that of a recovery by version 0.8.0, whose store served while it was filled.</summary>
     public void RecordPartialStore() => Record = Record! with { IsRestoring = true };
 
+    /// <summary>Makes the record name other volumes than the services, as after the deployment of an old generated file.</summary>
+    public void RecordRecovery(long number) => Record = Record! with { Recovery = number };
+
     public void RemoveStack() => plans = [];
 
     /// <summary>The hosts form a new swarm, and keep their volumes.</summary>
@@ -104,6 +108,7 @@ internal sealed class SimulatedSwarm(NodeLayout layout = NodeLayout.Separate)
     public void Reinstall(string host)
     {
         joins[host]++;
+        stamps[host].Clear();
         volumes.Keys.Where(disk => disk.Host == host).ToList().ForEach(disk => volumes.Remove(disk));
     }
 
@@ -113,6 +118,11 @@ internal sealed class SimulatedSwarm(NodeLayout layout = NodeLayout.Separate)
     public int Deploy(PaxosCluster cluster, DeploymentOptions options, CredentialsRecord folder, int changesMax = int.MaxValue)
     {
         now += TimeSpan.FromMinutes(1);
+        if (options.Recovery is null && StampRules.Follow("paxos", Observe()) is { } correction)
+        {
+            (Record, plans) = (correction.Record, [.. plans.ExceptBy(correction.Removed.Select(it => it.Node), plan => plan.Name)]);
+        }
+
         var observed = Observe();
         var planner = new DeploymentPlanner(cluster, observed, options);
         var secured = planner.Stack with { Services = [.. planner.Stack.Services.Select(plan => Secure(plan, planner.Stage))] };
@@ -125,6 +135,11 @@ internal sealed class SimulatedSwarm(NodeLayout layout = NodeLayout.Separate)
         Record = Record with { Security = plan.Steps.OfType<SaveRecord>().Single().Former ?? security };
         var changes = plan.Steps.Where(step => step is ChangeServices or StartFromSnapshot or SetUsers).ToList();
         changes.Take(changesMax).ToList().ForEach(step => Take(step, difference.Stack, planner.Cluster.Spec.Auth));
+        if (Observe().Successors.Count > 0 && changes.Count <= changesMax)
+        {
+            return Deploy(cluster, options, planner.NeedsFolder ? folder with { Generation = deployed!.Generation } : folder);
+        }
+
         Settle(led, DiskRules.CanMoveLearners(difference, observed) ? source : null);
         if (Serving is { } store && changes.Count <= changesMax)
         {
@@ -142,7 +157,8 @@ internal sealed class SimulatedSwarm(NodeLayout layout = NodeLayout.Separate)
     {
         var acceptors = plans.Where(plan => plan.Role == NodeNames.Acceptor).ToList();
         var areBlank = acceptors.Count > 0 && Running(NodeNames.Acceptor).Count() == acceptors.Count
-            && acceptors.All(plan => StoreIn(plan) is null && !plan.Environment.ContainsKey(KeptSettings.JoinOnly));
+            && acceptors.All(plan => StoreIn(plan) is null && !plan.Environment.ContainsKey(KeptSettings.JoinOnly)
+                && plan.Stamp?.IsStranger(plan.Name, stamps[HostOf(plan)]) != true);
         if ((led ?? Led ?? (areBlank ? $"store{members.Count}" : null)) is not { } store)
         {
             return;
@@ -158,7 +174,11 @@ internal sealed class SimulatedSwarm(NodeLayout layout = NodeLayout.Separate)
         {
             Running(NodeNames.Learner).ToList().ForEach(plan => volumes.TryAdd(DiskOf(plan), store));
         }
+
+        plans.Where(plan => plan.Stamp is not null && IsUp(plan)).ToList().ForEach(plan => stamps[HostOf(plan)][plan.Name] = plan.Stamp!);
     }
+
+    private static Dictionary<string, VolumeStamp> NoStamps() => [];
 
     private static ServicePlan Secure(ServicePlan plan, TlsStage stage) =>
         stage == TlsStage.Off ? plan : plan.WithTls(stage, [new(ServiceTls.PeerCertificate, "certificate", File: "")]);
@@ -208,8 +228,13 @@ internal sealed class SimulatedSwarm(NodeLayout layout = NodeLayout.Separate)
             EngineMajor = 20,
             Secrets = ["orders-key", "orders-s3", "old-s3", "s3-ca", "old-ca", "etcd-ca", "etcd-client", "etcd-user"],
             Now = now,
-            LocalVolumes = [.. volumes.Keys.Where(disk => disk.Host == Manager).Select(disk => $"paxos_{disk.Volume}")],
-            Health = Unasked ?? new(Serving is null ? Verdict.No : Verdict.Yes, "as simulated", Led),
+            LocalVolumes =
+            [
+                .. volumes.Keys.Where(disk => disk.Host == Manager).Select(disk => $"paxos_{disk.Volume}"),
+                .. stamps.Where(host => host.Key == Manager && host.Value.Count > 0).Select(_ => StampVolume.NameIn("paxos")),
+            ],
+            Successors = plans.Where(plan => SuccessorOf(plan) is not null).ToDictionary(plan => plan.Name, plan => SuccessorOf(plan)!),
+            Health = Unasked ?? new(Fact.Of(Serving is not null), "as simulated", Led),
             Leader = new(state, CommandFailure.Unreachable("No leader responds.")),
             PlainConnections = plans.ToDictionary(plan => plan.Name, _ => 0),
         };
@@ -217,7 +242,11 @@ internal sealed class SimulatedSwarm(NodeLayout layout = NodeLayout.Separate)
 
     private string IdOf(string host) => $"{host}-{joins[host]}";
 
-    private bool IsUp(ServicePlan plan) => HostOf(plan) is { Length: > 0 } host && !Down.Contains(host);
+    private bool IsUp(ServicePlan plan) => HasHost(plan) && SuccessorOf(plan) is null;
+
+    private bool HasHost(ServicePlan plan) => HostOf(plan) is { Length: > 0 } host && !Down.Contains(host);
+
+    private VolumeStamp? SuccessorOf(ServicePlan plan) => HasHost(plan) ? plan.Stamp?.FindSuccessor(plan.Name, stamps[HostOf(plan)]) : null;
 
     // Empty if no host has the name. Nodes without a disk are spread over the hosts that are up.
     private string HostOf(ServicePlan plan) => plan.HasDisk ? Hosts.HolderOf(plan.Constraints)?.Id.Split('-')[0] ?? ""

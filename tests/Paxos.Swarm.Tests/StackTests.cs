@@ -81,7 +81,7 @@ public sealed class StackTests
             }
         }
 
-        Assert.Equal(disks, volumes.Select(volume => volume.Key));
+        Assert.Equal(disks, volumes.Select(volume => volume.Key).Except([StampVolume.Name]));
         Assert.Equal(disks.Count, disks.Distinct().Count());
 
         bool IsPin(string constraint) => constraint.StartsWith("node.hostname == ", StringComparison.Ordinal)

@@ -9,15 +9,6 @@ source tests/swarm/several-hosts.sh
 
 readonly TLS=$work/orders.tls TOOLS=localhost/paxos-etcd:$VERSION
 
-says() {
-  "${@:2}" > "$work/said" 2>&1 && grep -qF -- "$1" "$work/said" || ! cat "$work/said"
-}
-
-# A check whose command's last words are shown.
-check_and_show() {
-  check "$@" && tail -n 12 "$work/said" | sed 's/^/    /'
-}
-
 # Arguments: the hosts of the acceptors and those of the learners, with commas, and options of the deployment.
 places() {
   control swarm deploy -f - "${@:3}" << RESOURCE

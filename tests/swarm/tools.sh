@@ -92,6 +92,15 @@ refuses() {
   ! "${@:2}" > "$work/said" 2>&1 && grep -qF -- "$1" "$work/said" || ! cat "$work/said"
 }
 
+says() {
+  "${@:2}" > "$work/said" 2>&1 && grep -qF -- "$1" "$work/said" || ! cat "$work/said"
+}
+
+# A check whose command's last words are shown.
+check_and_show() {
+  check "$@" && tail -n 12 "$work/said" | sed 's/^/    /'
+}
+
 # From here on the writers and the reads of the checks connect with root's certificate.
 use_tls() {
   local folder=$work/$STACK.tls

@@ -74,12 +74,13 @@ internal sealed class EndpointResolver(
             await environment.Error.WriteLineAsync($"paxosctl: using the saved connection '{saved.Name}'.");
         }
 
+        var stackHint = files is null ? FindStackHint(endpoints) : null;
         if (userEndpoints is not null)
         {
-            return (endpoints, null);
+            return (endpoints, stackHint is null ? null : $"No node responds at {string.Join(" or ", endpoints)}.{stackHint}");
         }
 
-        return (endpoints, saved is null ? AdviseDefault(endpoints) : AdviseSaved(saved));
+        return (endpoints, saved is null ? AdviseDefault(endpoints) + stackHint : AdviseSaved(saved));
 
         async Task<ClientSettings> ReadSettingsAsync(OptionValues given, ConnectionFiles? defaults) =>
             globals.Transport.Apply(given, await globals.Security.ReadAsync(given, defaults, environment, cancellationToken));
@@ -150,6 +151,14 @@ internal sealed class EndpointResolver(
             ? null
             : await KnownStacks.FindFilesAsync(folders, endpoints, cancellationToken);
     }
+
+    // Swarm opens a published port only on the host that runs the node. The list is only a hint, so no call goes there unasked.
+    private string? FindStackHint(IReadOnlyList<Endpoint> endpoints) =>
+        IsEtcdctl || new KnownStacks(environment.ReadVariable).ListFolders(endpoints) is []
+        || endpoints.Any(it => local.IsListening(it.Port))
+            ? null
+            : " A Swarm stack opens its port only on the host of that client node, which 'paxosctl swarm status' shows. On a manager, "
+                + $"use --endpoints {Endpoint.StackScheme}NAME.";
 
     private string? FindStack(ParseResult parsed) =>
         (parsed.GetValue(globals.Endpoints) ?? environment.ReadVariable(GlobalOptions.EndpointsVariable)) is { } text

@@ -83,10 +83,12 @@ internal sealed class StackStatus(CommandContext context, DockerCli docker, stri
         var tls = earliest is null
             ? null
             : new JsonObject { ["state"] = stage, ["notAfter"] = $"{earliest.End:s}Z", ["folder"] = earliest.Folder };
+        string[] critical = [.. HostFailures.ListCritical(services, hosts).Select(hosts.NameOf)];
         context.Printer.Print(
             JsonNodes.Fields(
                 ("nodes", new JsonArray([.. rows.Select(ToJson)])),
                 ("service", ServiceHealthOutput.ToJson(members.Service)),
+                ("criticalHosts", critical.ToJsonArray()),
                 ("tls", tls),
                 ("replica", replica?.ToJson())),
             output =>
@@ -94,6 +96,11 @@ internal sealed class StackStatus(CommandContext context, DockerCli docker, stri
                 Table.Write(output, Titles, rows.Select(Row));
                 ServiceHealthOutput.Write(output, members.Service);
             });
+
+        if (critical.Length > 0)
+        {
+            context.Printer.PrintMessage($"The store stops if the host {string.Join(" or ", critical)} fails.");
+        }
 
         // Later nodes say so in their summary, and know of users that were switched on by hand.
         if (services.All(service => service.IsOpen)

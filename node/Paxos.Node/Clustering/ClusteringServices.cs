@@ -13,6 +13,7 @@ internal static class ClusteringServices
     {
         services.AddHook<IRoleEventObserver, ClosedRecord>();
         services.AddHook<ITickObserver, ClosedRecord>();
+        services.AddHook<ITickObserver, HostStamps>();
         services.AddSingleton<FormerClusterGuard>();
         services.AddSingleton<MembersRecorder>();
         services.AddSingleton<RemovalMonitor>();

@@ -42,7 +42,7 @@ internal static partial class NodeApplication
             return Refuse(errors);
         }
 
-        options = options with { MemoryLimit = ProcessMemory.FindLimit(options.MemoryBytes) };
+        options = HostStamps.KeepFromFounding(options) with { MemoryLimit = ProcessMemory.FindLimit(options.MemoryBytes) };
         ProcessMemory.LimitHeap(options.MemoryLimit);
         OutOfMemoryExit.Install(options.Memory);
         var app = Build(options);
@@ -93,6 +93,7 @@ internal static partial class NodeApplication
 
     private static async Task<int> StartAndServeAsync(WebApplication app, NodeOptions options, ILogger logger)
     {
+        HostStamps.Check(options);
         if (options.IsEtcd)
         {
             MemberFolder.At(options.Data!).Prepare();

@@ -49,6 +49,9 @@ internal sealed record NodeOptions
     /// <summary>The data folder; null when no role stores data. With etcd's flags it is <c>member</c> in etcd's data folder.</summary>
     public required string? Data { get; init; }
 
+    /// <summary>Null unless the data folder is a volume that its host may have replaced.</summary>
+    public StampOptions? Stamps { get; init; }
+
     /// <summary>The acceptors that the cluster is formed with.</summary>
     public required IReadOnlyList<NamedEndpoint> Acceptors { get; init; }
 

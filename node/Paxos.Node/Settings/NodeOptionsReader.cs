@@ -110,6 +110,7 @@ internal static class NodeOptionsReader
             KeepAliveInterval = DurationText.Parse(settings.Text(SettingTable.KeepAliveInterval)),
             KeepAliveTimeout = DurationText.Parse(settings.Text(SettingTable.KeepAliveTimeout)),
             Data = settings.Optional(SettingTable.Data),
+            Stamps = StampSettings.Bind(settings),
             Acceptors = settings.Endpoints(SettingTable.Acceptors),
             Peers = settings.Endpoints(SettingTable.Peers),
             ClusterId = settings.Optional(SettingTable.ClusterId) is { } id

@@ -346,7 +346,8 @@ internal static class SettingTable
         JournalSegment, Snapshot, TrimCopies, TrimWithFewerCopies, PreferredLeaders, Memory, ValueCache, Quota, QuotaCompaction,
         AutoCompactionMode, AutoCompactionRetention,
         WatchProgressNotifyInterval, MaxTxnOps, MaxRequestBytes, SlowCallTime, GossipProbeInterval, GossipAckTimeout, GossipIndirectProbes,
-        GossipSuspicionMultiplier, .. ArchiveSettings.All, .. ReplicaSettings.All, .. SecuritySettings.All, LogLevel, LogFormat, Config,
+        GossipSuspicionMultiplier, .. StampSettings.All, .. ArchiveSettings.All, .. ReplicaSettings.All, .. SecuritySettings.All,
+        LogLevel, LogFormat, Config,
     ];
 
     private static string Text(long number) => number.ToString(CultureInfo.InvariantCulture);

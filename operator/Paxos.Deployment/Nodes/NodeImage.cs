@@ -13,6 +13,9 @@ public static class NodeImage
     /// <summary>The mount point of an acceptor's or a learner's volume.</summary>
     public const string DataFolder = "/data";
 
+    /// <summary>The mount point of the volume with a host's stamps. Since 0.9.0.</summary>
+    public const string StampsFolder = "/stamps";
+
     /// <summary>The mount point of a pod's certificates.</summary>
     public const string TlsFolder = "/etc/paxos/tls";
 

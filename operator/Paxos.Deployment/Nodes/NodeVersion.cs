@@ -26,6 +26,9 @@ public static class NodeVersion
     /// <summary>A learner can be sent the snapshot that it is to start from.</summary>
     public const string SnapshotUploads = "0.9.0";
 
+    /// <summary>The setting <c>volume-stamp</c>, and the image's folder for the stamps.</summary>
+    public const string VolumeStamps = "0.9.0";
+
     /// <summary>Whether a cluster's nodes have at least this version. A pre-release counts as its release.</summary>
     public static bool IsAtLeast(PaxosCluster cluster, string version) => IsAtLeast(cluster.Spec.Version, version);
 

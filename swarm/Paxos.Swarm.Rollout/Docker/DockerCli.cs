@@ -16,6 +16,7 @@ public sealed class DockerCli(string program)
     public const string Variable = "PAXOS_DOCKER";
 
     private const int AttemptsMax = 5;
+    private const StringSplitOptions FullLines = StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries;
 
     private static readonly TimeSpan ConflictPause = TimeSpan.FromMilliseconds(100);
 
@@ -53,7 +54,16 @@ public sealed class DockerCli(string program)
 
     /// <summary>Runs a command that prints a list, one item a line.</summary>
     public async Task<IReadOnlyList<string>> ReadLinesAsync(CancellationToken cancellationToken, params string[] arguments) =>
-        (await RunAsync(arguments, cancellationToken)).Split('\n', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries);
+        (await RunAsync(arguments, cancellationToken)).Split('\n', FullLines);
+
+    /// <summary>The last lines of a service or a task, of both streams: a node that does not start says why on the second.</summary>
+    /// <remarks>If Docker cannot get them, the lines say why.</remarks>
+    public async Task<IReadOnlyList<string>> ReadLogAsync(string serviceOrTask, int lines, CancellationToken cancellationToken)
+    {
+        string[] arguments = ["service", "logs", "--raw", "--tail", $"{lines}", serviceOrTask];
+        var (_, output, error) = await RunOnceAsync(arguments, input: null, CommandTimeout, cancellationToken);
+        return $"{output}\n{error}".Split('\n', FullLines);
+    }
 
     /// <summary>Checks that Docker runs and that this host is a manager of a swarm.</summary>
     public async Task CheckManagerAsync(CancellationToken cancellationToken)

@@ -16,6 +16,9 @@ public sealed record TaskState(string Id, string Host, string Image, string Stat
     /// <summary>The state of a service without a task.</summary>
     public static TaskState None { get; } = new("", "", "", "None", "", 0);
 
+    /// <summary>The task that <see cref="Error"/> is from, which may be an earlier one; null if there is no error.</summary>
+    public (string Id, string Host)? Failed { get; init; }
+
     /// <summary>Whether the container runs and is healthy.</summary>
     public bool Runs => State.StartsWith("Running", StringComparison.Ordinal);
 
@@ -161,9 +164,12 @@ public static class StackState
             var service = Text("Name").Split('.')[0];
 
             // The newest task comes first.
-            tasks[service] = tasks.TryGetValue(service, out var newest)
-                ? newest with { Restarts = newest.Restarts + 1, Error = newest.Error.Length > 0 ? newest.Error : Text("Error") }
-                : new TaskState(Text("ID"), Text("Node"), Text("Image"), Text("CurrentState"), Text("Error"), Restarts: 0);
+            var state = tasks.TryGetValue(service, out var newest)
+                ? newest with { Restarts = newest.Restarts + 1 }
+                : new TaskState(Text("ID"), Text("Node"), Text("Image"), Text("CurrentState"), Error: "", Restarts: 0);
+            tasks[service] = state.Error is "" && Text("Error") is not ""
+                ? state with { Error = Text("Error"), Failed = (Text("ID"), Text("Node")) }
+                : state;
 
             string Text(string property) => (string?)task[property] ?? "";
         }

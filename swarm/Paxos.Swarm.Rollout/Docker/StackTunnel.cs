@@ -1,6 +1,8 @@
 using System.Diagnostics;
+using System.Net.Sockets;
 using Paxos.Administration.Connections;
 using Paxos.Administration.Failures;
+using Paxos.Administration.Reporting;
 using Paxos.Deployment.Nodes;
 
 namespace Paxos.Swarm.Rollout.Docker;
@@ -11,6 +13,7 @@ internal sealed class StackTunnel(Process process) : UnseekableStream
     private readonly Stream input = process.StandardInput.BaseStream;
     private readonly Stream output = process.StandardOutput.BaseStream;
     private int disposals;
+    private volatile bool hasRead;
 
     public override bool CanRead => true;
 
@@ -35,11 +38,30 @@ internal sealed class StackTunnel(Process process) : UnseekableStream
         }
     }
 
-    public override ValueTask<int> ReadAsync(Memory<byte> buffer, CancellationToken cancellationToken = default) =>
-        output.ReadAsync(buffer, cancellationToken);
+    public override async ValueTask<int> ReadAsync(Memory<byte> buffer, CancellationToken cancellationToken = default)
+    {
+        var count = await output.ReadAsync(buffer, cancellationToken);
+        hasRead |= count > 0;
+        if (!hasRead && !buffer.IsEmpty)
+        {
+            await CheckOpenedAsync(cancellationToken);
+        }
 
-    public override ValueTask WriteAsync(ReadOnlyMemory<byte> buffer, CancellationToken cancellationToken = default) =>
-        input.WriteAsync(buffer, cancellationToken);
+        return count;
+    }
+
+    public override async ValueTask WriteAsync(ReadOnlyMemory<byte> buffer, CancellationToken cancellationToken = default)
+    {
+        try
+        {
+            await input.WriteAsync(buffer, cancellationToken);
+        }
+        catch (IOException) when (!hasRead)
+        {
+            await CheckOpenedAsync(cancellationToken);
+            throw;
+        }
+    }
 
     public override void Flush() => input.Flush();
 
@@ -54,5 +76,14 @@ internal sealed class StackTunnel(Process process) : UnseekableStream
         }
 
         base.Dispose(disposing);
+    }
+
+    // Otherwise a tunnel that never opened would look like a server that refuses the handshake.
+    private async Task CheckOpenedAsync(CancellationToken cancellationToken)
+    {
+        if ((await process.StandardError.ReadToEndAsync(cancellationToken)).Trim() is [_, ..] error)
+        {
+            throw new SocketException((int)SocketError.NotConnected, $"'docker exec' failed: {PrintableText.FromText(error)}");
+        }
     }
 }

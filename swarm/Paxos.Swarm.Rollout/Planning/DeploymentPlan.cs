@@ -53,6 +53,8 @@ internal sealed record WriteFolder(string Root, IReadOnlyList<string> Issued)
 internal sealed record RemoveServices()
     : DeploymentStep("Stop and remove the former nodes. Their volumes, the network and the secrets stay.");
 
+internal sealed record RemoveStamps(string Volume) : DeploymentStep($"Delete the volume {Volume}, which only names deleted volumes.");
+
 /// <param name="Former">The <see cref="StackRecord.Security"/> to record while users are still to be switched on or off.</param>
 internal sealed record SaveRecord(string? Former = null) : DeploymentStep;
 
@@ -63,8 +65,10 @@ internal sealed record ChangeServices(TlsStage Stage, IReadOnlyList<string> Line
 /// <summary>Starts a new cluster's services, brings a learner the snapshot, and waits until they are ready.</summary>
 internal sealed record StartFromSnapshot(TlsStage Stage, IReadOnlyList<string> Lines) : DeploymentStep(Lines);
 
-internal sealed record SetUsers(bool AreEnabled) : DeploymentStep(AreEnabled
-    ? "Make the users and roles match spec.auth. Those that an earlier file created, and this one does not list, are deleted."
+/// <param name="Unlisted">The users of the last deployment that this one does not have.</param>
+internal sealed record SetUsers(bool AreEnabled, IReadOnlyList<string> Unlisted) : DeploymentStep(AreEnabled
+    ? "Make the users and roles match spec.auth. Those that an earlier file created, and this one does not list, are deleted"
+        + (Unlisted.Count > 0 ? $": {string.Join(", ", Unlisted)}." : ".")
     : "Disable authentication, so that everybody who reaches a client port can read and write all keys.");
 
 internal sealed record SetQuotas() : DeploymentStep("Make the quotas match spec.quotas.");

@@ -19,6 +19,9 @@ internal sealed class DeploymentPlanner
     /// <summary>See <see cref="RecoveryName"/>.</summary>
     private readonly long store;
 
+    /// <summary>See <see cref="StackRecord.Choice"/>.</summary>
+    private readonly long choice;
+
     /// <summary>The TLS and users that the store has now; null for a new one.</summary>
     private readonly SecurityRecord? former;
 
@@ -30,21 +33,22 @@ internal sealed class DeploymentPlanner
         known = DiskRules.Recall(cluster.Metadata.Name, observed);
         (Cluster, former) = StackDefaults.Apply(cluster, observed, known);
         former = options.Recovery is null or RecoverySource.Volumes ? former : null;
+        choice = options.Recovery is null ? known?.Choice ?? 0 : RecoveryRules.ChooseNew(Name, observed, known);
         store = options.Recovery switch
         {
-            null => RecoveryRules.FindPresent(Name, observed, known),
+            null => RecoveryRules.FindPresent(Name, observed, known, StampRules.AreRead(Cluster.Spec.Version)),
             RecoverySource.Volumes => options.Volumes,
-            _ => RecoveryRules.ChooseNew(Name, observed, known),
+            _ => choice,
         };
 
         // Learners that wait for a snapshot serve nothing before they have all of it.
-        known = known?.Snapshot is not null && observed.Health.Serves == Serving.Yes ? known.AsRestored() : known;
+        known = known?.Snapshot is not null && observed.Serves.IsYes ? known.AsRestored() : known;
 
         // Running nodes keep their web ports and their names, even when other nodes or the version change.
         var webPorts = Kept.Where(service => service.Ports.ContainsKey(NodeImage.WebPort))
             .ToDictionary(service => service.Node, service => service.Ports[NodeImage.WebPort], StringComparer.Ordinal);
         var stack = StackGenerator.Generate(Cluster, webPorts).AdaptTo(observed.LoggingDriver, observed.EngineMajor);
-        var services = stack.Services.Select(plan => plan with { Recovery = store });
+        var services = stack.Services.Select(plan => plan with { Recovery = store, Choice = choice });
         Stack = stack with { Services = [.. services.Select(AwaitSnapshot).Select(KeepSecurityMark)] };
     }
 
@@ -105,6 +109,11 @@ internal sealed class DeploymentPlanner
         }
 
         CheckChange(difference, folder, now);
+        if (StampRules.AreLeftOver(Name, observed, known))
+        {
+            steps.Add(new RemoveStamps(StampVolume.NameIn(Name)));
+        }
+
         if (AwaitedSnapshot is not null)
         {
             steps.Add(new Warn($"The recovery of '{Name}' was interrupted. If its snapshot had not arrived, the nodes wait for it, and "
@@ -177,9 +186,11 @@ internal sealed class DeploymentPlanner
             Security = Security,
             Disks = disks,
             Recovery = store,
+            Choice = choice,
             IsRestoring = source == RecoverySource.Snapshot,
             Snapshot = options.Snapshot,
             Credentials = known?.Credentials,
+            Users = known?.Users,
         };
 
         // Until the record is saved, a deployment brings the former cluster back.
@@ -195,6 +206,7 @@ internal sealed class DeploymentPlanner
                 + "was changed. Repeat it: paxosctl swarm recover -f FILE --snapshot FILE --yes");
         }
 
+        RecoveryRules.CheckServicesAgree(Name, observed, store);
         StackRules.CheckRemovals(difference, observed);
         if (folder is not null && !options.AllowsDowntime)
         {
@@ -215,7 +227,8 @@ internal sealed class DeploymentPlanner
         DiskRules.CheckHosts(difference, observed);
         if (!options.AllowsDowntime)
         {
-            if (known is { Disks.Count: > 0 })
+            // Hosts where no store was seen to serve may be the wrong ones. Acceptors that leave them form no cluster elsewhere.
+            if (known is { Disks.Count: > 0 } && (known.ClusterId is not null || Kept.Count > 0))
             {
                 DiskRules.Check(difference, known, observed);
             }
@@ -253,10 +266,10 @@ internal sealed class DeploymentPlanner
 
         // A revoked password must not wait for restarts, which wait for every host.
         var mustMove = ServiceTls.MustMove(stages, Stage);
-        var isUrgent = observed.Health.Serves == Serving.Yes && difference.Restarted.Count > 0 && !mustMove && !options.Renews;
+        var isUrgent = observed.Serves.IsYes && difference.Restarted.Count > 0 && !mustMove && !options.Renews;
         if (DisablesUsers || (isUrgent && former?.Auth.Enabled == true))
         {
-            yield return new SetUsers(spec.Auth.Enabled);
+            yield return PlanUsers();
         }
 
         var interim = spec.Auth.Enabled ? Interim : null;
@@ -272,7 +285,7 @@ internal sealed class DeploymentPlanner
             : new ChangeServices(Stage, [.. Describe(difference)], interim);
         if (!options.Renews && spec.Auth.Enabled)
         {
-            yield return new SetUsers(AreEnabled: true);
+            yield return PlanUsers();
         }
 
         if (!options.Renews && interim is not null)
@@ -286,6 +299,9 @@ internal sealed class DeploymentPlanner
             yield return new SetQuotas();
         }
     }
+
+    private SetUsers PlanUsers() =>
+        new(Cluster.Spec.Auth.Enabled, [.. (known?.Users ?? []).Except(Cluster.Spec.Auth.PresentUsers.Select(user => user.Name))]);
 
     private IEnumerable<string> Describe(StackDifference difference)
     {

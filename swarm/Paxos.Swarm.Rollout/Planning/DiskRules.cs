@@ -21,13 +21,21 @@ internal static class DiskRules
         }
 
         var disks = StackRecord.ListDisks(services, hosts);
-        return record is null ? new() { Disks = disks, Recovery = services.Max(service => KeptSettings.RecoveryOf(service.Spec)) }
-            : IsLed(observed) ? record with { Disks = disks }
-            : record;
+        if (record is not null)
+        {
+            return IsLed(observed) ? record with { Disks = disks } : record;
+        }
+
+        return new()
+        {
+            Disks = disks,
+            Recovery = services.Max(service => KeptSettings.RecoveryOf(service.Spec)),
+            Choice = services.Max(service => StampVolume.Read(service.Spec)?.Choice ?? 0),
+        };
     }
 
     /// <summary>Whether the recorded store has a leader, which can give the data to a node that moves.</summary>
-    public static bool IsLed(StackObservation observed) => (observed.Health.Serves == Serving.Yes || observed.Leader.Acceptors is not null)
+    public static bool IsLed(StackObservation observed) => (observed.Serves.IsYes || observed.Leader.Acceptors is not null)
         && (observed.Record?.ClusterId is not { } recorded || observed.Health.ClusterId is not { } reported || recorded == reported);
 
     /// <exception cref="CommandFailure">Too few nodes keep their volumes, and nobody can give the data to the others.</exception>
@@ -36,7 +44,7 @@ internal static class DiskRules
         var planned = StackRecord.ListDisks(difference.Stack, difference.Hosts);
         var acceptors = record.Disks.Where(disk => disk.IsAcceptor).ToList();
         var learners = record.Disks.Except(acceptors).ToList();
-        var serves = IsLed(observed) && observed.Health.Serves == Serving.Yes;
+        var serves = IsLed(observed) && observed.Serves.IsYes;
         if ((!IsLed(observed) && acceptors.Count(Stays) <= acceptors.Count / 2) || (!serves && learners.Count > 0 && !learners.Any(Stays)))
         {
             throw CommandFailure.Rejected(
@@ -53,12 +61,19 @@ internal static class DiskRules
                 + $"have the store. No service was changed. {way} {CopyHint}");
         }
 
+        var removed = difference.Surplus(NodeNames.Learner).Where(service => service.Task.Runs).Select(service => service.Node).ToList();
+        if (removed.Count > 0 && observed.Serves.IsUnknown)
+        {
+            throw CommandFailure.Rejected($"{string.Join(", ", removed)} would be removed, and no other learner is known to have the store "
+                + $"({observed.Health.Reason}). No service was changed. To remove it all the same, add --allow-downtime.");
+        }
+
         bool Stays(DiskRecord disk) => disk.Host is not null
             && planned.Any(it => it.Node == disk.Node && (it.Host == disk.Host || (it.HostId is not null && it.HostId == disk.HostId)));
     }
 
     /// <summary>Whether learners can move one at a time, each while another has the store.</summary>
-    public static bool CanMoveLearners(StackDifference difference, StackObservation observed) => observed.Health.Serves == Serving.Yes
+    public static bool CanMoveLearners(StackDifference difference, StackObservation observed) => observed.Serves.IsYes
         && difference.Stack.Services.Count(plan => plan.Role == NodeNames.Learner) + difference.Surplus(NodeNames.Learner).Count > 1;
 
     /// <summary>
@@ -84,7 +99,7 @@ internal static class DiskRules
 
         var learners = difference.Stack.Services.Where(plan => plan.Roles.Contains(NodeNames.Learner));
         var acceptors = AcceptorChanges.ListDesired(difference.Stack);
-        if (observed.Health.Serves == Serving.Yes
+        if (!observed.Serves.IsNo
             && (learners.All(stranded.Contains) || acceptors.Count(stranded.Contains) * 2 >= acceptors.Count))
         {
             throw CommandFailure.Rejected("The store would stop, because no host is available for "

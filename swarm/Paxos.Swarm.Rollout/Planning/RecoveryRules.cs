@@ -1,7 +1,6 @@
 using Paxos.Administration.Failures;
 using Paxos.Deployment.Nodes;
 using Paxos.Deployment.Resource;
-using Paxos.Primitives.Modes;
 
 namespace Paxos.Swarm.Rollout.Planning;
 
@@ -9,19 +8,24 @@ namespace Paxos.Swarm.Rollout.Planning;
 internal static class RecoveryRules
 {
     /// <summary>Returns the number of the store that a deployment continues.</summary>
+    /// <param name="followsStamps">Whether the first store may be tried, because its nodes name a later one.</param>
     /// <exception cref="CommandFailure">The swarm has forgotten which of several that is.</exception>
-    public static long FindPresent(string stack, StackObservation observed, StackRecord? known)
+    public static long FindPresent(string stack, StackObservation observed, StackRecord? known, bool followsStamps)
     {
         var stores = observed.ListStores(stack);
-        return known?.Recovery ?? (stores is [] or [0] ? 0 : throw CommandFailure.Rejected(
+        var isStamped = followsStamps && observed.LocalVolumes.Contains(StampVolume.NameIn(stack));
+        return known?.Recovery ?? (isStamped || stores is [] or [0] ? 0 : throw CommandFailure.Rejected(
             $"This host has volumes of a recovery of '{stack}', and the swarm has no record of which store was the last in use. It has "
             + $"{Describe(stores)}. Nothing was changed. Name the one to use, which is the last unless you took it back: "
             + DescribeCommand(stores[^1])));
     }
 
-    /// <summary>Returns a number that no volume has. Other hosts may have some that the record does not know, so it is the time.</summary>
-    public static long ChooseNew(string stack, StackObservation observed, StackRecord? known) =>
-        Math.Max(observed.Now.ToUnixTimeSeconds(), observed.ListStores(stack).Append(known?.Recovery ?? 0).Max() + 1);
+    /// <summary>Returns a number above those of all volumes and stamps. Other hosts may have unknown ones, so it is the time.</summary>
+    public static long ChooseNew(string stack, StackObservation observed, StackRecord? known)
+    {
+        long[] used = [known?.Choice ?? 0, .. observed.ListStores(stack), .. observed.Successors.Values.Select(stamp => stamp.Choice)];
+        return Math.Max(observed.Now.ToUnixTimeSeconds(), used.Max() + 1);
+    }
 
     public static string DescribeCommand(long store) => $"paxosctl swarm recover -f FILE --volumes {RecoveryName.Of(store)} --yes";
 
@@ -36,16 +40,28 @@ internal static class RecoveryRules
         }
     }
 
+    /// <summary>A rolling change to other volumes would mix the nodes of two stores.</summary>
+    public static void CheckServicesAgree(string stack, StackObservation observed, long store)
+    {
+        if (observed.Services.FirstOrDefault(service => service.HasDisk && KeptSettings.RecoveryOf(service.Spec) != store) is { } other)
+        {
+            var used = KeptSettings.RecoveryOf(other.Spec);
+            throw CommandFailure.Rejected($"{other.Node} runs on the volumes {RecoveryName.Of(used)}, and the record of '{stack}' names "
+                + $"{RecoveryName.Of(store)}. No service was changed. Remove the stack: docker stack rm {stack}. Then deploy for the "
+                + $"recorded store, or run for the other: {DescribeCommand(used)}");
+        }
+    }
+
     /// <summary>Refuses a recovery that is not needed, has no single source, or could not start after the former nodes are gone.</summary>
     public static void Check(ClusterSpec spec, StackPlan stack, StackObservation observed, RecoverySource source)
     {
-        if (observed.Health.Serves == Serving.Yes && observed.Record is not { IsRestoring: true, Snapshot: null })
+        if (observed.Serves.IsYes && observed.Record is not { IsRestoring: true, Snapshot: null })
         {
             throw CommandFailure.Rejected($"'{stack.Cluster}' serves, so nothing was changed. To replace its store all the same, remove "
                 + $"the stack first: docker stack rm {stack.Cluster}");
         }
 
-        if (observed.Health.Serves is Serving.Silent or Serving.Unknown && RunsEnoughNodes(observed) && !AwaitsData(observed))
+        if (observed.Serves.IsUnknown)
         {
             throw CommandFailure.Rejected($"'{stack.Cluster}' may serve: enough of its nodes run, and they cannot be asked "
                 + $"({observed.Health.Reason}). Nothing was changed. To replace its store all the same, remove the stack first: "
@@ -75,14 +91,4 @@ internal static class RecoveryRules
     }
 
     private static string Describe(IReadOnlyList<long> stores) => string.Join(", ", stores.Select(RecoveryName.Of));
-
-    // Nodes that wait for their first data refuse the question of their health, and say why.
-    private static bool AwaitsData(StackObservation observed) =>
-        observed.IncompleteReplica is not null || observed.Health.Reason.Contains(PassingRefusals.NotRestored, StringComparison.Ordinal);
-
-    private static bool RunsEnoughNodes(StackObservation observed) => NodeNames.AllRoles.All(role =>
-    {
-        var nodes = observed.Services.Where(service => service.Roles.Contains(role)).ToList();
-        return nodes.Count(service => service.Task.HasContainer) > (role == NodeNames.Acceptor ? nodes.Count / 2 : 0);
-    });
 }

@@ -1,7 +1,10 @@
 using System.Text.Json.Nodes;
 using Paxos.Administration.Failures;
+using Paxos.Deployment;
 using Paxos.Deployment.Nodes;
 using Paxos.Node.Protos;
+using Paxos.Primitives;
+using Paxos.Primitives.Modes;
 using Paxos.Swarm.Rollout.Docker;
 
 namespace Paxos.Swarm.Rollout.Planning;
@@ -27,7 +30,13 @@ internal sealed record StackObservation(IReadOnlyList<StackService> Services, Sw
     /// <summary>The labels of <see cref="FindVolume"/>, which are read only for a stack without services.</summary>
     public JsonNode? VolumeLabels { get; init; }
 
-    public ClusterHealth Health { get; init; } = new(Serving.Silent, "no node runs");
+    /// <summary>For each node that refuses its volume, the stamp that its host has instead.</summary>
+    public IReadOnlyDictionary<string, VolumeStamp> Successors { get; init; } = new Dictionary<string, VolumeStamp>();
+
+    public ClusterHealth Health { get; init; } = ClusterHealth.Silent("no node runs");
+
+    /// <summary>What <see cref="Health"/> says. Without an answer it is no only if Swarm or the nodes give another proof.</summary>
+    public Fact Serves => Health.Serves.IsUnknown && (!RunsEnoughNodes || AwaitsData) ? Fact.No : Health.Serves;
 
     public LeaderResponse Leader { get; init; } = new(Acceptors: null, CommandFailure.Unreachable("No node runs."));
 
@@ -36,6 +45,13 @@ internal sealed record StackObservation(IReadOnlyList<StackService> Services, Sw
 
     /// <summary>The applications' plaintext connections at each client node that reported them.</summary>
     public IReadOnlyDictionary<string, int> PlainConnections { get; init; } = new Dictionary<string, int>();
+
+    // Nodes that wait for their first data refuse the question of their health, and say why.
+    private bool AwaitsData =>
+        IncompleteReplica is not null || Health.Reason.Contains(PassingRefusals.NotRestored, StringComparison.Ordinal);
+
+    private bool RunsEnoughNodes =>
+        HostFailures.AreEnough(Services, service => service.Task.HasContainer && !Successors.ContainsKey(service.Node));
 
     /// <summary>The volume of an acceptor of the stack on this host; null if there is none.</summary>
     public string? FindVolume(string stack) =>
@@ -50,20 +66,18 @@ internal sealed record StackObservation(IReadOnlyList<StackService> Services, Sw
     ];
 }
 
-internal enum Serving
+/// <summary>What a client node says of the store.</summary>
+/// <param name="Reason">Why the store does not serve, or why that is unknown.</param>
+internal sealed record ClusterHealth(Fact Serves, string Reason, string? ClusterId = null)
 {
-    Yes,
-    No,
+    /// <summary>Whether waiting brings no answer, because this machine has no way to a client node, or may not ask it.</summary>
+    public bool CannotAsk { get; private init; }
 
     /// <summary>No client node responds.</summary>
-    Silent,
+    public static ClusterHealth Silent(string reason) => new(Fact.Unknown, reason);
 
-    /// <summary>This machine has no way to a client node, or may not ask it.</summary>
-    Unknown,
+    public static ClusterHealth Unasked(string reason) => new(Fact.Unknown, reason) { CannotAsk = true };
 }
-
-/// <param name="Reason">Why the store does not serve, or why that is unknown.</param>
-internal sealed record ClusterHealth(Serving Serves, string Reason, string? ClusterId = null);
 
 /// <summary>The members that the leader reports, or why it does not.</summary>
 internal sealed record LeaderResponse(AcceptorsState? Acceptors, CommandFailure? Failure = null);

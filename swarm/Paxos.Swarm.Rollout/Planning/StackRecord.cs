@@ -1,6 +1,7 @@
 using System.Text.Json.Serialization;
 using Paxos.Deployment.Nodes;
 using Paxos.Deployment.Resource;
+using Paxos.Primitives;
 using Paxos.Swarm.Rollout.Docker;
 
 namespace Paxos.Swarm.Rollout.Planning;
@@ -23,6 +24,9 @@ internal sealed record StackRecord
     [JsonPropertyName("recoveries")]
     public long Recovery { get; init; }
 
+    /// <summary>See <see cref="VolumeStamp.Choice"/>. It is the number of the recovery, until one is taken back.</summary>
+    public long Choice { get => Math.Max(field, Recovery); init; }
+
     /// <summary>Whether the store has not been seen to serve since a recovery from a snapshot began.</summary>
     public bool IsRestoring { get; init; }
 
@@ -33,6 +37,9 @@ internal sealed record StackRecord
     public string? Snapshot { get; init; }
 
     public CredentialsRecord? Credentials { get; init; }
+
+    /// <summary>Those that were set last; null if none were. Only plans use it, because the store knows who created whom.</summary>
+    public IReadOnlyList<string>? Users { get; init; }
 
     /// <summary>Where the TLS folder was at the last deployment. Only messages use it, because it may be another machine's path.</summary>
     public string? Folder { get; init; }

@@ -85,7 +85,7 @@ internal static class StackRules
         var nodes = difference.Stack.Services.Select(service => service.Name).ToHashSet();
         nodes.SymmetricExceptWith(difference.Services.Select(service => service.Node));
         var fields = difference.Services.SelectMany(difference.Compare).Select(it => it.Field)
-            .Where(field => !CertificateLabels.ChangesWithCertificates(field));
+            .Where(field => !CertificateLabels.ChangesWithCertificates(field) && !StackPlan.DependsOnEngine(field));
         if (nodes.Union(fields).ToArray() is [_, ..] others)
         {
             throw CommandFailure.Rejected("A renewal changes only certificates, and the resource differs from the stack in "

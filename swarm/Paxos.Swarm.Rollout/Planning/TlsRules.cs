@@ -63,10 +63,10 @@ internal static class TlsRules
 
         foreach (var client in clients.Where(client => desired == TlsStage.Required && client.Tls != desired && client.Task.Runs))
         {
-            if (!observed.PlainConnections.TryGetValue(client.Node, out var count) && observed.Health.Serves != Serving.Unknown)
+            if (!observed.PlainConnections.TryGetValue(client.Node, out var count))
             {
                 throw CommandFailure.Rejected($"spec.tls.clients is Required, and {client.Node} does not report whether applications "
-                    + $"still use plaintext. Try again when it responds. {OverrideHint}");
+                    + $"still use plaintext. Try again when it responds, from a host that reaches it. {OverrideHint}");
             }
 
             if (count > 0)

@@ -52,6 +52,15 @@ public sealed class KnownStackTests(SecuredNode node) : IClassFixture<SecuredNod
         }
     }
 
+    [Fact]
+    public async Task A_port_that_a_stack_has_on_another_host_is_explained()
+    {
+        var port = FreePorts.Take();
+        Known.Add(CreateFolder("elsewhere"), [port]);
+
+        Assert.Contains("use --endpoints swarm://NAME", await RunAsync($"localhost {port} --timeout 1s get a"), StringComparison.Ordinal);
+    }
+
     [Theory]
     [InlineData("localhost:6001,localhost:6002", true)]
     [InlineData("https://127.0.0.1:6003", true)]

@@ -116,6 +116,36 @@ public sealed class DayTwoTests : IAsyncLifetime, IDisposable
         Assert.Contains(docker.Calls, call => call.EndsWith("--dial-stdio client1:6001", StringComparison.Ordinal));
     }
 
+    [Theory]
+    [InlineData("")]
+    [InlineData("--insecure-skip-tls-verify")]
+    public async Task A_tunnel_that_does_not_open_says_what_Docker_says(string option)
+    {
+        docker.WriteHosts(FakeDocker.Host("host1id", "host1"));
+        docker.Run(FakeDocker.Documented(client.Port, spec => spec with { Publish = new() }));
+        docker.Write("container", "gone");
+
+        var outcome = await CommandLine.RunAsync(
+            docker.Program, "", $"--endpoints swarm://paxos --timeout 3s nodes {option}".Trim().Split(' '));
+
+        Assert.Contains("container gone is not running", outcome.Error, StringComparison.Ordinal);
+        Assert.DoesNotContain("TLS", outcome.Error, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("abc", "ab", null)]
+    [InlineData("aab", "bc", "a")]
+    [InlineData("aab", "bb", "a or b")]
+    public async Task The_status_names_the_hosts_that_the_store_cannot_lose(string acceptors, string learners, string? critical)
+    {
+        var places = new Dictionary<string, string> { ["acceptor"] = acceptors, ["learner"] = learners };
+        docker.Run(FakeDocker.Documented(client.Port), host: node => $"{places.GetValueOrDefault(node[..^1], "aaa")[node[^1] - '1']}");
+
+        var outcome = await CommandLine.RunAsync(docker.Program, "", "swarm", "status");
+
+        Assert.Equal(critical, outcome.Output.Split("The store stops if the host ").ElementAtOrDefault(1)?.Split(" fails.")[0]);
+    }
+
     [Fact]
     public async Task Published_ports_that_cannot_be_reached_do_not_hide_the_tunnel()
     {

@@ -63,12 +63,13 @@ internal sealed class FakeDocker : IDisposable
             fi ;;
           "ps --quiet") [[ ! -e container ]] || cat container ;;
           "exec --interactive")
+            [[ $3 != gone ]] || { echo "Error response from daemon: container gone is not running" >&2; exit 1; }
             # A container's id is the port of the test's client node.
             exec 3<> "/dev/tcp/127.0.0.1/$3"
             cat <&3 &
             cat >&3
             kill $! ;;
-          "service logs") echo "$last says why" ;;
+          "service logs") echo "$last says why" >&2 ;;
           "stack ps") cat tasks/* | grep . || { echo "nothing found in stack: $last" >&2; exit 1; } ;;
           "stack deploy")
             cat > deployed.yml

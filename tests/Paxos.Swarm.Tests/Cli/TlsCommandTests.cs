@@ -225,7 +225,10 @@ public sealed class TlsCommandTests : IAsyncLifetime, IDisposable
             var secrets = stack["services"]![service.Name]!["secrets"]!.AsArray()
                 .Select(secret => new ServiceSecret((string)secret!["target"]!, (string)secret["source"]!, File: ""));
             ServiceSecret[] root = hasIt && service.Role == "client" ? [new("initial-root-password-file", "paxos_root_old", "")] : [];
-            return service.WithTls(TlsStage.Required, [.. secrets, .. root]).With("OTHER", "1");
+
+            // An update of Docker changes the settings that depend on its version, which are not the resource's.
+            var ofOtherEngine = service with { HealthCheck = new(TimeSpan.FromSeconds(30), StartInterval: null), LimitsLog = false };
+            return ofOtherEngine.WithTls(TlsStage.Required, [.. secrets, .. root]).With("OTHER", "1");
         });
 
         var outcome = await RunAsync("renew", Change);

@@ -294,6 +294,7 @@ services:
       PAXOS_LOG_LEVEL: information
       PAXOS_LOG_FORMAT: text
       PAXOS_PUBLIC_PAGES: "true"
+      PAXOS_VOLUME_STAMP: "acceptor1@0.0"
     networks:
     - nodes
     ports:
@@ -305,6 +306,9 @@ services:
     - type: volume
       source: acceptor1
       target: "/data"
+    - type: volume
+      source: stamps
+      target: "/stamps"
     read_only: true
     cap_drop:
     - ALL
@@ -390,6 +394,7 @@ services:
       PAXOS_LOG_LEVEL: information
       PAXOS_LOG_FORMAT: text
       PAXOS_PUBLIC_PAGES: "true"
+      PAXOS_VOLUME_STAMP: "acceptor2@0.0"
     networks:
     - nodes
     ports:
@@ -401,6 +406,9 @@ services:
     - type: volume
       source: acceptor2
       target: "/data"
+    - type: volume
+      source: stamps
+      target: "/stamps"
     read_only: true
     cap_drop:
     - ALL
@@ -486,6 +494,7 @@ services:
       PAXOS_LOG_LEVEL: information
       PAXOS_LOG_FORMAT: text
       PAXOS_PUBLIC_PAGES: "true"
+      PAXOS_VOLUME_STAMP: "acceptor3@0.0"
     networks:
     - nodes
     ports:
@@ -497,6 +506,9 @@ services:
     - type: volume
       source: acceptor3
       target: "/data"
+    - type: volume
+      source: stamps
+      target: "/stamps"
     read_only: true
     cap_drop:
     - ALL
@@ -582,6 +594,7 @@ services:
       PAXOS_LOG_LEVEL: information
       PAXOS_LOG_FORMAT: text
       PAXOS_PUBLIC_PAGES: "true"
+      PAXOS_VOLUME_STAMP: "learner1@0.0"
     networks:
     - nodes
     ports:
@@ -593,6 +606,9 @@ services:
     - type: volume
       source: learner1
       target: "/data"
+    - type: volume
+      source: stamps
+      target: "/stamps"
     read_only: true
     cap_drop:
     - ALL
@@ -678,6 +694,7 @@ services:
       PAXOS_LOG_LEVEL: information
       PAXOS_LOG_FORMAT: text
       PAXOS_PUBLIC_PAGES: "true"
+      PAXOS_VOLUME_STAMP: "learner2@0.0"
     networks:
     - nodes
     ports:
@@ -689,6 +706,9 @@ services:
     - type: volume
       source: learner2
       target: "/data"
+    - type: volume
+      source: stamps
+      target: "/stamps"
     read_only: true
     cap_drop:
     - ALL
@@ -950,6 +970,10 @@ volumes:
       paxos.dev/node: acceptor1
       paxos.dev/defaults: "0.9"
       paxos.dev/security: "{\"tls\":{\"source\":\"Operator\"},\"auth\":{\"enabled\":true},\"defaultUser\":true}"
+  stamps:
+    driver: local
+    labels:
+      paxos.dev/cluster: paxos
   acceptor2:
     driver: local
     labels:

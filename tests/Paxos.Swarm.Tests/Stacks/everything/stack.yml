@@ -366,6 +366,7 @@ services:
       PAXOS_PUBLIC_PAGES: "true"
       TZ: UTC
       ROLE: voter
+      PAXOS_VOLUME_STAMP: "acceptor1@0.0"
     networks:
     - nodes
     ports:
@@ -377,6 +378,9 @@ services:
     - type: volume
       source: acceptor1
       target: "/data"
+    - type: volume
+      source: stamps
+      target: "/stamps"
     read_only: true
     cap_drop:
     - ALL
@@ -480,6 +484,7 @@ services:
       PAXOS_PUBLIC_PAGES: "true"
       TZ: UTC
       ROLE: voter
+      PAXOS_VOLUME_STAMP: "acceptor2@0.0"
     networks:
     - nodes
     ports:
@@ -491,6 +496,9 @@ services:
     - type: volume
       source: acceptor2
       target: "/data"
+    - type: volume
+      source: stamps
+      target: "/stamps"
     read_only: true
     cap_drop:
     - ALL
@@ -594,6 +602,7 @@ services:
       PAXOS_PUBLIC_PAGES: "true"
       TZ: UTC
       ROLE: voter
+      PAXOS_VOLUME_STAMP: "acceptor3@0.0"
     networks:
     - nodes
     ports:
@@ -605,6 +614,9 @@ services:
     - type: volume
       source: acceptor3
       target: "/data"
+    - type: volume
+      source: stamps
+      target: "/stamps"
     read_only: true
     cap_drop:
     - ALL
@@ -708,6 +720,7 @@ services:
       PAXOS_PUBLIC_PAGES: "true"
       TZ: UTC
       ROLE: voter
+      PAXOS_VOLUME_STAMP: "acceptor4@0.0"
     networks:
     - nodes
     ports:
@@ -719,6 +732,9 @@ services:
     - type: volume
       source: acceptor4
       target: "/data"
+    - type: volume
+      source: stamps
+      target: "/stamps"
     read_only: true
     cap_drop:
     - ALL
@@ -834,6 +850,7 @@ services:
       PAXOS_REPLICA_OF: "https://etcd1:2379,https://etcd2:2379"
       TZ: UTC
       ROLE: reader
+      PAXOS_VOLUME_STAMP: "learner1@0.0"
     networks:
     - nodes
     ports:
@@ -845,6 +862,9 @@ services:
     - type: volume
       source: learner1
       target: "/data"
+    - type: volume
+      source: stamps
+      target: "/stamps"
     secrets:
     - source: orders-key
       target: archive-key-file
@@ -986,6 +1006,7 @@ services:
       PAXOS_REPLICA_OF: "https://etcd1:2379,https://etcd2:2379"
       TZ: UTC
       ROLE: reader
+      PAXOS_VOLUME_STAMP: "learner2@0.0"
     networks:
     - nodes
     ports:
@@ -997,6 +1018,9 @@ services:
     - type: volume
       source: learner2
       target: "/data"
+    - type: volume
+      source: stamps
+      target: "/stamps"
     secrets:
     - source: orders-key
       target: archive-key-file
@@ -1138,6 +1162,7 @@ services:
       PAXOS_REPLICA_OF: "https://etcd1:2379,https://etcd2:2379"
       TZ: UTC
       ROLE: reader
+      PAXOS_VOLUME_STAMP: "learner3@0.0"
     networks:
     - nodes
     ports:
@@ -1149,6 +1174,9 @@ services:
     - type: volume
       source: learner3
       target: "/data"
+    - type: volume
+      source: stamps
+      target: "/stamps"
     secrets:
     - source: orders-key
       target: archive-key-file
@@ -1806,6 +1834,10 @@ volumes:
       paxos.dev/node: acceptor1
       paxos.dev/defaults: "0.9"
       paxos.dev/security: "{\"tls\":{\"source\":\"None\"},\"auth\":{\"enabled\":false},\"addedAuth\":\"none\",\"insecure\":true}"
+  stamps:
+    driver: local
+    labels:
+      paxos.dev/cluster: everything
   acceptor2:
     driver: local
     labels:

@@ -190,12 +190,16 @@ services:
       PAXOS_GOSSIP_SUSPICION_MULTIPLIER: "4"
       PAXOS_LOG_LEVEL: information
       PAXOS_LOG_FORMAT: text
+      PAXOS_VOLUME_STAMP: "acceptor1@0.0"
     networks:
     - nodes
     volumes:
     - type: volume
       source: acceptor1
       target: "/data"
+    - type: volume
+      source: stamps
+      target: "/stamps"
     read_only: true
     cap_drop:
     - ALL
@@ -279,12 +283,16 @@ services:
       PAXOS_GOSSIP_SUSPICION_MULTIPLIER: "4"
       PAXOS_LOG_LEVEL: information
       PAXOS_LOG_FORMAT: text
+      PAXOS_VOLUME_STAMP: "acceptor2@0.0"
     networks:
     - nodes
     volumes:
     - type: volume
       source: acceptor2
       target: "/data"
+    - type: volume
+      source: stamps
+      target: "/stamps"
     read_only: true
     cap_drop:
     - ALL
@@ -368,12 +376,16 @@ services:
       PAXOS_GOSSIP_SUSPICION_MULTIPLIER: "4"
       PAXOS_LOG_LEVEL: information
       PAXOS_LOG_FORMAT: text
+      PAXOS_VOLUME_STAMP: "acceptor3@0.0"
     networks:
     - nodes
     volumes:
     - type: volume
       source: acceptor3
       target: "/data"
+    - type: volume
+      source: stamps
+      target: "/stamps"
     read_only: true
     cap_drop:
     - ALL
@@ -457,12 +469,16 @@ services:
       PAXOS_GOSSIP_SUSPICION_MULTIPLIER: "4"
       PAXOS_LOG_LEVEL: information
       PAXOS_LOG_FORMAT: text
+      PAXOS_VOLUME_STAMP: "learner1@0.0"
     networks:
     - nodes
     volumes:
     - type: volume
       source: learner1
       target: "/data"
+    - type: volume
+      source: stamps
+      target: "/stamps"
     read_only: true
     cap_drop:
     - ALL
@@ -546,12 +562,16 @@ services:
       PAXOS_GOSSIP_SUSPICION_MULTIPLIER: "4"
       PAXOS_LOG_LEVEL: information
       PAXOS_LOG_FORMAT: text
+      PAXOS_VOLUME_STAMP: "learner2@0.0"
     networks:
     - nodes
     volumes:
     - type: volume
       source: learner2
       target: "/data"
+    - type: volume
+      source: stamps
+      target: "/stamps"
     read_only: true
     cap_drop:
     - ALL
@@ -791,6 +811,10 @@ volumes:
       paxos.dev/node: acceptor1
       paxos.dev/defaults: "0.9"
       paxos.dev/security: "{\"tls\":{\"source\":\"Operator\"},\"auth\":{\"enabled\":true},\"defaultUser\":true}"
+  stamps:
+    driver: local
+    labels:
+      paxos.dev/cluster: minimal
   acceptor2:
     driver: local
     labels:
