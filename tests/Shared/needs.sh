@@ -44,7 +44,7 @@ needs_of() {
       ;;
     swarm)
       printf '%s\n' "$linker" "${engine[@]}"
-      [[ ${PAXOS_LONG_TESTS:-} != 1 ]] || printf '%s\n' 'openssl openssl' 'weed artifacts'
+      [[ ${PAXOS_LONG_TESTS:-} != 1 ]] || printf '%s\n' 'openssl openssl' 'python3 python3' {weed,promtool,amtool}' artifacts'
       ;;
     packages)
       printf '%s\n' "$linker" "${engine[@]}" 'xxhsum xxhash' {docker-registry,kube-apiserver,kubectl,helm}' artifacts'
@@ -85,7 +85,7 @@ missing_needs() {
   local tier line programs
   local folders=${KUBEBUILDER_ASSETS:+$KUBEBUILDER_ASSETS:}$PATH:artifacts/kubernetes/bin:artifacts/seaweedfs/bin:artifacts/actionlint/bin
   folders+=:artifacts/etcd/usr/bin:artifacts/docker-registry/usr/bin:artifacts/promtool/usr/bin:artifacts/postgresql/bin:artifacts/minio/bin
-  folders+=:artifacts/haproxy/usr/sbin:artifacts/coredns/bin
+  folders+=:artifacts/haproxy/usr/sbin:artifacts/coredns/bin:artifacts/alertmanager/usr/bin
   for tier in "$@"; do
     needs_of "$tier"
   done | sort -u | while read -r line; do
@@ -157,6 +157,9 @@ install_needs() {
   install_missing_packages "$@"
   if grep -q '^promtool ' <<< "$missing"; then
     unpack_server promtool prometheus
+  fi
+  if grep -q '^amtool ' <<< "$missing"; then
+    unpack_server alertmanager prometheus-alertmanager
   fi
   if grep -q '^pg_controldata ' <<< "$missing"; then
     bounded 900 build/install-from-conda.sh postgresql postgresql=15.18
