@@ -189,7 +189,8 @@ takes_recovery_back() {
   local last
   last=$(docker service inspect orders_acceptor1 | grep -oPm 1 'acceptor1-\Krecovery\d+') && removes_nodes \
     && says "--volumes $last" orders recover --empty --yes && [[ -z $(call get /checkout/after) ]] && forgets_record \
-    && refuses 'no record of which store' orders deploy && orders recover --volumes "$last" --yes \
+    && says 'chosen last' orders deploy && [[ -z $(call get /checkout/after) ]] && removes_nodes \
+    && orders recover --volumes "$last" --yes \
     && call get /checkout/after | grep -x recovered && nothing_lost
 }
 
@@ -220,7 +221,7 @@ check_orders() {
   check "a repeated recovery keeps every write, revision and password" recovers
   check "the application's address and certificate work" serves_application_again
   check "the resource leaves nothing to do" says 'All services are up to date' orders deploy
-  check "another recovery is taken back, also by a swarm that has no record" takes_recovery_back
+  check "a swarm without a record finds another recovery, and takes it back" takes_recovery_back
   check_and_show "options of a network that has outlived its stack are not ignored" refuses_other_network
 }
 

@@ -21,12 +21,17 @@ stop_all() {
   stop_hosts
 } > /dev/null 2>&1
 
+# Debian's Alertmanager reads its templates from files. Arguments: their folder, and an image's root file system.
+copy_templates() {
+  [[ ! -f $1/default.tmpl ]] || install -D --mode 644 --target-directory "$2/usr/share/prometheus/alertmanager" "$1"/*.tmpl
+}
+
 # Makes an image like the published one from this machine's program. Arguments: the image's name, the program, and its default arguments.
 imports() {
   local folder=$work/$1 program needed
   program=$(command -v "$2") && mapfile -t needed < <(needed_libraries "$program") && install -D "$program" "$folder/bin/$1" \
     && copy_libraries '' "$folder" "$(uname -m)" "${needed[@]}" && cp --recursive --dereference --parents /lib*/ld-linux* "$folder" \
-    && install --directory --owner 65534 "$folder/$1" \
+    && install --directory --owner 65534 "$folder/$1" && copy_templates "${program%/bin/*}/share/prometheus/$1" "$folder" \
     && tar --create --directory "$folder" . | docker import --change 'USER 65534' --change "ENTRYPOINT [\"/bin/$1\"]" \
       --change "CMD $(jq --compact-output --null-input '$ARGS.positional' --args -- "${@:3}")" - "localhost/$1"
 }
