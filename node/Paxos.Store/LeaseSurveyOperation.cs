@@ -6,7 +6,9 @@ namespace Paxos.Store;
 /// </summary>
 /// <param name="From">The first key to visit; empty for the first of the prefix.</param>
 /// <param name="Lease">Only this lease's keys; 0 for all.</param>
-/// <param name="Limit">The maximum number of keys, of which at most <see cref="KeysMax"/> count.</param>
+/// <param name="Limit">
+/// The maximum number of keys, of which at most <see cref="KeysMax"/> count. With 0 only locks are listed, at most that many.
+/// </param>
 public sealed record LeaseSurveyOperation(ReadOnlyMemory<byte> Prefix, ReadOnlyMemory<byte> From, long Lease, int Limit) : ViewOperation
 {
     public const int KeysMax = 100;

@@ -38,6 +38,13 @@ public sealed record SurveyOperation(SurveyKind Kind, ReadOnlyMemory<byte> Prefi
 
     /// <summary>For a search: the bytes that a key has somewhere after the prefix.</summary>
     public ReadOnlyMemory<byte> Text { get; init; }
+
+    /// <summary>For a search: whether capital and small letters are equal. It is encoded as a depth, which a search lacks.</summary>
+    public bool IgnoresCase
+    {
+        get => Kind == SurveyKind.Search && Depth == 2;
+        init => Depth = value && Kind == SurveyKind.Search ? 2 : Depth;
+    }
 }
 
 /// <summary>What a row's name stands for. The numeric values are serialized, and must not change.</summary>

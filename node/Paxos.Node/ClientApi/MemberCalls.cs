@@ -77,7 +77,7 @@ internal sealed class MemberCalls(INodeStatusSource status, AdminRelay relay, Ti
             }
             catch (Exception failure) when (failure is ObjectDisposedException || !opening.IsCompletedSuccessfully
                 || failure is RpcException { Status.DebugException: HttpRequestException or IOException }
-                || failure is RpcException { StatusCode: StatusCode.DeadlineExceeded })
+                || failure is RpcException { StatusCode: StatusCode.DeadlineExceeded } || WasClosedByAnotherCall(failure, options))
             {
                 Close(name, opening);
 
@@ -97,6 +97,10 @@ internal sealed class MemberCalls(INodeStatusSource status, AdminRelay relay, Ti
         timer?.Dispose();
         CloseUnusedFor(TimeSpan.Zero);
     }
+
+    // Calls share a connection. The first that fails closes it, which cancels the others.
+    private static bool WasClosedByAnotherCall(Exception failure, CallOptions options) =>
+        failure is RpcException { StatusCode: StatusCode.Cancelled } && !options.CancellationToken.IsCancellationRequested;
 
     private Task<PeerConnection> GetOrConnect(string name)
     {

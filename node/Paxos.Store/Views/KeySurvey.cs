@@ -1,3 +1,5 @@
+using System.Text;
+using System.Text.Unicode;
 using Paxos.Store.Engine;
 using Paxos.Store.Tree;
 
@@ -13,6 +15,10 @@ internal sealed class KeySurvey(StoreView view, RangeSet readable, SurveyOperati
 
     private readonly KeyRange prefixRange = KeyRange.OfPrefix(survey.Prefix);
     private readonly SurveyRow emptyTotal = new(survey.Prefix, RowKind.Prefix, 0);
+    private readonly string? caselessText =
+        survey.IgnoresCase && Utf8.IsValid(survey.Text.Span) ? Encoding.UTF8.GetString(survey.Text.Span) : null;
+
+    private char[] decoded = [];
     private int visitCount;
 
     public SurveyResult Run() => survey.Kind == SurveyKind.Usage ? MeasureUsage() : List();
@@ -57,7 +63,7 @@ internal sealed class KeySurvey(StoreView view, RangeSet readable, SurveyOperati
             var suffix = history.Key.Span[survey.Prefix.Length..];
 
             // VisitsMax bounds the work per page. A long key counts as several visits, because searching it takes longer.
-            if (visitCount > SurveyOperation.VisitsMax || (history.IsLive && suffix.IndexOf(survey.Text.Span) >= 0))
+            if (visitCount > SurveyOperation.VisitsMax || (history.IsLive && HasText(suffix)))
             {
                 return history;
             }
@@ -66,6 +72,17 @@ internal sealed class KeySurvey(StoreView view, RangeSet readable, SurveyOperati
         }
 
         return null;
+    }
+
+    private bool HasText(ReadOnlySpan<byte> suffix)
+    {
+        if (caselessText is null)
+        {
+            return suffix.IndexOf(survey.Text.Span) >= 0;
+        }
+
+        decoded = decoded.Length < suffix.Length ? new char[2 * suffix.Length] : decoded;
+        return decoded.AsSpan(0, Encoding.UTF8.GetChars(suffix, decoded)).Contains(caselessText, StringComparison.OrdinalIgnoreCase);
     }
 
     private SurveyResult MeasureUsage()

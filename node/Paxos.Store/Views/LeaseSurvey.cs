@@ -11,6 +11,10 @@ internal sealed class LeaseSurvey(StoreView view, RangeSet readable, LeaseSurvey
     private readonly List<LockQueue> locks = [];
     private int visitCount;
 
+    private bool IsFull => survey.Limit > 0
+        ? keys.Count >= Math.Min(survey.Limit, LeaseSurveyOperation.KeysMax)
+        : locks.Count >= LeaseSurveyOperation.KeysMax;
+
     public LeaseSurveyResult Run()
     {
         var range = KeyRange.OfPrefix(survey.Prefix);
@@ -18,16 +22,19 @@ internal sealed class LeaseSurvey(StoreView view, RangeSet readable, LeaseSurvey
         foreach (var history in view.Leases.Any() ? readable.Within(range).SelectMany(view.Keys.Within) : [])
         {
             var isMatch = history.IsLive && history.Newest.Lease is not 0 and var lease && (survey.Lease == 0 || survey.Lease == lease);
-            if (visitCount++ >= SurveyOperation.VisitsMax
-                || (isMatch && keys.Count >= Math.Clamp(survey.Limit, 1, LeaseSurveyOperation.KeysMax)))
+            if (visitCount++ >= SurveyOperation.VisitsMax || (isMatch && IsFull))
             {
                 return new(keys, locks, CursorAt(history.Key));
             }
 
             if (isMatch)
             {
-                keys.Add(Describe(history));
-                AddLockOf(keys[^1]);
+                if (survey.Limit > 0)
+                {
+                    keys.Add(Describe(history));
+                }
+
+                AddLockOf(Cut(history.Key), history.Newest.Lease);
             }
         }
 
@@ -51,10 +58,10 @@ internal sealed class LeaseSurvey(StoreView view, RangeSet readable, LeaseSurvey
             lease with { Id = version.Lease, EndsAt = Math.Max(0, lease.EndsAt - view.Metadata.ClusterTime) });
     }
 
-    private void AddLockOf(LeasedKey key)
+    private void AddLockOf(ReadOnlyMemory<byte> key, long lease)
     {
-        var prefix = key.Name[..(key.Name.Span.LastIndexOf((byte)'/') + 1)];
-        if (prefix.IsEmpty || !System.Text.Ascii.Equals(key.Name.Span[prefix.Length..], $"{key.Lease.Id:x}")
+        var prefix = key[..(key.Span.LastIndexOf((byte)'/') + 1)];
+        if (prefix.IsEmpty || !System.Text.Ascii.Equals(key.Span[prefix.Length..], $"{lease:x}")
             || locks.Exists(known => known.Prefix.Span.SequenceEqual(prefix.Span)))
         {
             return;

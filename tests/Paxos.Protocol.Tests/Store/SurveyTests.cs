@@ -129,6 +129,31 @@ public sealed class SurveyTests
         Assert.All(pages, page => Assert.InRange(page.Next.Length, 0, SurveyOperation.NameBytesMax));
     }
 
+    [Fact]
+    public void Without_room_for_keys_the_scan_passes_any_number_of_them_and_lists_a_bounded_number_of_locks()
+    {
+        store.With(new GrantLeaseOperation(1, 60)).With(Enumerable.Range(0, 5_000).Select(number => Leased($"a/key{number}", 1)))
+            .With(Enumerable.Range(0, 101).Select(number => Leased($"lock{number:d3}/1", 1)));
+
+        var found = Run<LeaseSurveyResult>(new LeaseSurveyOperation(default, default, Lease: 0, Limit: 0));
+
+        Assert.Equal((0, 100, "lock100/1"), (found.Keys.Count, found.Locks.Count, Text(found.Next)));
+    }
+
+    [Theory]
+    [InlineData("order", false, "orders")]
+    [InlineData("order", true, "Orders orders")]
+    [InlineData("äRGER", true, "Ärger")]
+    public void A_search_ignores_case_if_it_is_asked_to(string text, bool ignoresCase, string expected)
+    {
+        Fill("Orders", "orders", "Ärger").With(new PutOperation(new byte[] { 255, 255 }, default));
+        var search = new SurveyOperation(SurveyKind.Search, default, 10) { Text = Bytes(text), IgnoresCase = ignoresCase };
+
+        var found = Run<SurveyResult>(OperationCodec.Decode(OperationCodec.Encode(search)));
+
+        Assert.Equal(expected, string.Join(' ', found.Rows.Select(row => Text(row.Name))));
+    }
+
     private static PutOperation Leased(string key, long lease) => new(Bytes(key), Bytes("v")) { Lease = lease };
 
     private KeyValueStore Fill(params string[] keys) => store.With(keys.Select(key => Put(key, "v")));

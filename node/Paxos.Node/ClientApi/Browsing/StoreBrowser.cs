@@ -23,6 +23,8 @@ internal sealed class StoreBrowser(EtcdStore store) : IDisposable
     // Each step waits for one of every other scan, so with more none would end in a time that its caller waits.
     private const int ScansMax = 64;
 
+    private static readonly TimeSpan CheckTimeout = TimeSpan.FromSeconds(5);
+
     // Limits browsing, so that an application's range read waits behind at most two steps from this node on a learner's range-read thread.
     private readonly SemaphoreSlim permits = new(2);
     private int scans;
@@ -37,6 +39,7 @@ internal sealed class StoreBrowser(EtcdStore store) : IDisposable
         {
             From = request.From.Memory,
             Text = request.Search.Memory,
+            IgnoresCase = request.IgnoreCase,
         };
         do
         {
@@ -65,7 +68,8 @@ internal sealed class StoreBrowser(EtcdStore store) : IDisposable
             ValueBytes = entry.ValueBytes,
             Lease = entry.Version.Lease,
         });
-        return new() { Versions = { versions }, More = result.More };
+        var isForbidden = result.Versions.Count == 0 && !request.Cut && !await MayReadAsync(request.Key, caller, cancellationToken);
+        return new() { Versions = { versions }, More = result.More, Forbidden = isForbidden };
     }
 
     public async Task<ListLeasedKeysResponse> ListAsync(
@@ -77,13 +81,20 @@ internal sealed class StoreBrowser(EtcdStore store) : IDisposable
         do
         {
             var step = await StepAsync<LeaseSurveyResult>(scan, caller, cancellationToken);
-            response.Keys.Add(step.Keys.Select(ToWire));
-            response.Locks.Add(step.Locks.Select(ToWire).Where(found => response.Locks.All(known => known.Prefix != found.Prefix)));
-            scan = scan with { From = step.Next, Limit = scan.Limit - step.Keys.Count };
-        }
-        while (!scan.From.IsEmpty && scan.Limit > 0 && ++steps < LeaseStepsMax);
+            if (scan.Limit > 0)
+            {
+                response.Keys.Add(step.Keys.Select(ToWire));
+                response.Next = ByteString.CopyFrom(step.Next.Span);
+            }
 
-        response.Next = ByteString.CopyFrom(scan.From.Span);
+            response.Locks.Add(step.Locks.Select(ToWire).Where(found => response.Locks.All(known => known.Prefix != found.Prefix)));
+
+            // When the page of keys is full, the scan goes on for locks alone.
+            scan = scan with { From = step.Next, Limit = Math.Max(0, scan.Limit - step.Keys.Count) };
+        }
+        while (!scan.From.IsEmpty && response.Locks.Count < LeaseSurveyOperation.KeysMax && ++steps < LeaseStepsMax);
+
+        response.LocksNext = ByteString.CopyFrom(scan.From.Span);
         return response;
     }
 
@@ -134,6 +145,13 @@ internal sealed class StoreBrowser(EtcdStore store) : IDisposable
         GrantedSeconds = key.Lease.TimeToLiveSeconds,
         RemainingSeconds = key.Lease.EndsAt / TimeSpan.MillisecondsPerSecond,
     };
+
+    private async Task<bool> MayReadAsync(ByteString key, Credentials caller, CancellationToken cancellationToken)
+    {
+        var check = new AuthorizeOperation(Right.Read, new KeyRange(key.Memory, default));
+        return await store.AuthorizeAsync(caller, check, RequestKind.SerializableRead, CheckTimeout, cancellationToken)
+            is not FailedResult { Error: StoreError.PermissionDenied };
+    }
 
     private async Task<TResult> StepAsync<TResult>(ViewOperation operation, Credentials caller, CancellationToken cancellationToken)
         where TResult : OperationResult
