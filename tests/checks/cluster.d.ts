@@ -17,8 +17,39 @@ interface Standing {
   address?: string;
 }
 
+interface TileOptions {
+  note?: string;
+  /** For each point, whether the true value may be higher. */
+  isPartial?: boolean[];
+  /** What stands in place of a last point that is unknown. */
+  absent?: string;
+}
+
+/** A line of a comparison: removed, added, or in both values. */
+type Change = [sign: '-' | '+' | ' ', line: string];
+
+interface ShownValue {
+  kind: string;
+  lines: string[];
+  /** The bytes that the node has sent, in base64. */
+  sent: string;
+  size: number;
+  isCut: boolean;
+}
+
+interface ClusterEvent {
+  time: string;
+  text: string;
+  warning?: boolean;
+  nodes: string[];
+  part?: 'CAUSE' | 'EFFECT' | 'MEANWHILE' | 'END';
+  outage?: string;
+}
+
 interface Overview {
-  events?: { time: string; text: string; warning?: boolean; nodes: string[] }[];
+  events?: ClusterEvent[];
+  coverage: ('ALL_CLIENT_NODES' | 'SOME_CLIENT_NODES' | 'NO_CLIENT_NODE')[];
+  lacks_learners?: boolean;
   writes_per_second: number[];
   reads_per_second: number[];
   write_p99_milliseconds: number[];
@@ -56,6 +87,12 @@ interface ListedLock {
   first?: LeasedKey[];
 }
 
+interface Quota {
+  prefix: string;
+  limit_bytes: string;
+  used_bytes?: string;
+}
+
 interface Source {
   user?: string;
   address?: string;
@@ -77,10 +114,10 @@ interface Answers {
   login: { token: string };
   logout: object;
   keys: { rows?: KeyGroup[]; next?: string };
-  versions: { versions?: { revision: string; version?: string; value?: string; value_bytes?: string; lease?: string }[]; more?: boolean };
-  leases: { keys?: LeasedKey[]; locks?: ListedLock[]; next?: string };
+  versions: { versions?: { revision: string; version?: string; value?: string; value_bytes?: string; lease?: string }[]; more?: boolean; forbidden?: boolean };
+  leases: { keys?: LeasedKey[]; locks?: ListedLock[]; next?: string; locks_next?: string };
   usage: { rows?: KeyGroup[]; total: KeyGroup };
-  quotas: { quotas?: { prefix: string; limit_bytes: string; used_bytes?: string }[] };
+  quotas: { quotas?: Quota[] };
   top: { callers?: Load[]; prefixes?: Load[]; slow?: Delay[]; lagging?: Delay[]; missing?: string[] };
   log: { lines?: { node: string; time: string; level?: number; message: string }[]; omitted?: string; missing?: string[] };
 }

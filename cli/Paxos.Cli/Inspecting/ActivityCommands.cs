@@ -34,13 +34,13 @@ internal static class ActivityCommands
         {
             var overview = await context.CallAsync(
                 Effect.None, (channel, options) => channel.Activity.GetOverviewAsync(new(), options), cancellationToken);
-            var events = overview.Events.Where(one => one.Time >= StartOf(parsed.GetValue(since), context)).Reverse().ToList();
+            var events = Since(overview.Events, StartOf(parsed.GetValue(since), context));
             context.Printer.Print(
                 new JsonObject { ["events"] = new JsonArray([.. events.Select(ToJson)]) },
                 output => Table.Write(output, ["TIME", "TYPE", "SEEN BY", "EVENT"], events.Select(IReadOnlyList<string> (one) =>
                 [
                     TimeText.Of(one.Time), one.Warning ? "Warning" : "Normal", one.Nodes is [var only] ? only : $"{one.Nodes.Count} nodes",
-                    PrintableText.FromText(one.Text),
+                    PrintableText.FromText(one.Outage == 0 ? one.Text : $"outage, {PartOf(one)}: {one.Text}"),
                 ])));
             WarnOfMissing(context, overview.Missing);
         });
@@ -80,6 +80,15 @@ internal static class ActivityCommands
                 $"warning: the output is incomplete: no response from {PrintableText.FromText(string.Join(", ", nodes))}.");
         }
     }
+
+    // An outage is shown whole if it reaches into the time, as one that still lasts does.
+    private static List<ClusterEvent> Since(IReadOnlyList<ClusterEvent> newestFirst, long start)
+    {
+        var over = newestFirst.Where(one => one.Part == ClusterEvent.Types.Part.End && one.Time < start).Select(one => one.Outage).ToList();
+        return [.. newestFirst.Where(one => one.Outage == 0 ? one.Time >= start : !over.Contains(one.Outage)).Reverse()];
+    }
+
+    private static string PartOf(ClusterEvent one) => $"{one.Part}".ToLowerInvariant();
 
     private static Option<TimeSpan?> CreateSince() =>
         TypedOptions.Duration("--since", "Shows only entries newer than this duration, such as 10m.");
@@ -133,6 +142,12 @@ internal static class ActivityCommands
         return log;
     }
 
-    private static JsonObject ToJson(ClusterEvent one) =>
-        new() { ["time"] = TimeText.Of(one.Time), ["warning"] = one.Warning, ["text"] = one.Text, ["nodes"] = one.Nodes.ToJsonArray() };
+    private static JsonObject ToJson(ClusterEvent one) => new()
+    {
+        ["time"] = TimeText.Of(one.Time),
+        ["warning"] = one.Warning,
+        ["text"] = one.Text,
+        ["nodes"] = one.Nodes.ToJsonArray(),
+        ["outage"] = one.Outage == 0 ? null : new JsonObject { ["id"] = one.Outage, ["part"] = PartOf(one) },
+    };
 }

@@ -2,7 +2,6 @@ using System.Net;
 using Microsoft.Extensions.Time.Testing;
 using Paxos.Consensus.Gossip;
 using Paxos.Node.ClientApi.Traffic;
-using Paxos.Node.Observability.Collecting;
 using Paxos.Node.Protos;
 using Paxos.Node.Telemetry.Events;
 using static Paxos.Testing.Store.StoreTexts;
@@ -24,7 +23,7 @@ public sealed class ActivityTests
             new() { Events = { Seen("c", "away", 100) } },
         ];
 
-        var events = OverviewBuilder.Build(reports, Start).Events;
+        var events = SampleReports.Build(Start, reports).Events;
 
         Assert.Equal(
             ["away 100 c", "leader 10 ab", "away 9 ab", "away 0 ab"],
@@ -74,7 +73,7 @@ public sealed class ActivityTests
         fast.Add(Start, isWrite: false, isDone: true, TimeSpan.FromSeconds(9));
         fast.Add(now, isWrite: false, isDone: true, TimeSpan.Zero);
 
-        var overview = OverviewBuilder.Build([new() { Periods = { fast.Read(now) } }, new() { Periods = { slow.Read(now) } }], now);
+        var overview = SampleReports.Build(now, new() { Periods = { fast.Read(now) } }, new() { Periods = { slow.Read(now) } });
 
         Assert.Equal((200f, 200f, 0.2f), (overview.WritesPerSecond[^1], overview.WritesPerSecond.Sum(), overview.ReadsPerSecond[^1]));
         Assert.InRange(overview.WriteP99Milliseconds[^1], 90, 128);

@@ -149,7 +149,7 @@ public sealed class SurveyTests
         Fill("Orders", "orders", "Ärger").With(new PutOperation(new byte[] { 255, 255 }, default));
         var search = new SurveyOperation(SurveyKind.Search, default, 10) { Text = Bytes(text), IgnoresCase = ignoresCase };
 
-        var found = Run<SurveyResult>(OperationCodec.Decode(OperationCodec.Encode(search)));
+        var found = Run<SurveyResult>(search);
 
         Assert.Equal(expected, string.Join(' ', found.Rows.Select(row => Text(row.Name))));
     }

@@ -12,6 +12,7 @@ internal sealed class ActivityService(INodeStatusSource status, MemberCalls memb
     : Activity.ActivityBase
 {
     private readonly Lock gate = new();
+    private readonly OverviewBuilder builder = new();
     private (long Period, Task<CachedOverview> Overview)? cached;
 
     public override async Task<Overview> GetOverview(GetOverviewRequest request, ServerCallContext context) =>
@@ -63,10 +64,11 @@ internal sealed class ActivityService(INodeStatusSource status, MemberCalls memb
 
     private async Task<CachedOverview> CollectAsync(DateTimeOffset now)
     {
-        var (responses, missing) =
+        var asked = status.Last.Members;
+        var (responses, _) =
             await members.CallAllAsync(_ => true, ownReports.ReadActivity, (node, it) => node.GetReportAsync(new(), it));
-        var overview = OverviewBuilder.Build([.. responses.Select(item => item.Response)], now);
-        overview.Missing.Add(missing);
+        var overview = builder.Build(
+            [.. asked.Select(member => new MemberActivity(member, responses.FirstOrDefault(it => it.Name == member.Name).Response))], now);
         return new(overview, new(() => JsonMessages.Format(overview)));
     }
 

@@ -1,50 +1,90 @@
+using Paxos.Api.Status;
+using Paxos.Node.ClientApi;
 using Paxos.Node.ClientApi.Traffic;
+using Paxos.Node.Observability.Narrating;
 using Paxos.Node.Protos;
 using Paxos.Node.Telemetry.Events;
+using static Paxos.Node.Protos.Overview.Types;
 
 namespace Paxos.Node.Observability.Collecting;
 
+/// <summary>A member of the cluster, and its activity report.</summary>
+/// <param name="Report">Null if it has not responded.</param>
+internal sealed record MemberActivity(ClusterMember Member, NodeActivity? Report);
+
 /// <summary>
 /// Merges the activity reports of all nodes into the cluster overview: recent events, and traffic per five-second sampling period. The web
-/// UI and paxosctl show the result.
+/// UI and paxosctl show the result. It remembers each member's periods, so that a graph keeps its past when a member is away or has
+/// restarted. Thread-safe.
 /// </summary>
-internal static class OverviewBuilder
+internal sealed class OverviewBuilder
 {
-    /// <summary>Reports within this window describe the same event. It covers gossip's propagation time and some clock skew.</summary>
-    private const long SameEventMilliseconds = 15_000;
+    private const int Unknown = -1;
 
-    public static Overview Build(IReadOnlyList<NodeActivity> reports, DateTimeOffset now)
+    private readonly Lock gate = new();
+    private Dictionary<(string Node, long Number), Period> known = [];
+
+    public Overview Build(IReadOnlyList<MemberActivity> members, DateTimeOffset now)
     {
+        var reports = members.Select(member => member.Report).OfType<NodeActivity>().ToList();
+        var roles = members.SelectMany(it => it.Member.Roles, (it, role) => (it.Member.Name, role)).ToLookup(it => it.Name, it => it.role);
         var overview = new Overview
         {
-            Events = { Merge(reports.SelectMany(report => report.Events)).AsEnumerable().Reverse().Take(EventHistory.EventsMax) },
+            Events = { Timeline.Tell(reports.SelectMany(report => report.Events), roles).Reverse().Take(EventHistory.EventsMax) },
             StoreLimitBytes = reports.Select(report => report.StoreLimitBytes).Where(bytes => bytes > 0).DefaultIfEmpty().Min(),
             BackupTime = reports.Select(report => report.BackupTime).DefaultIfEmpty().Max(),
             HasArchive = reports.Any(report => report.HasArchive),
             Replica = reports.Select(report => report.Replica).OfType<ReplicaSummary>().MinBy(replica => replica.LagMilliseconds),
-            RecoveryWindow = reports.Select(report => report.RecoveryWindow).OfType<RecoveryWindow>().MaxBy(window => window.To),
+            RecoveryWindow = InWholeSeconds(reports.Select(report => report.RecoveryWindow).OfType<RecoveryWindow>().MaxBy(it => it.To)),
             FullestQuota = reports.Select(report => report.FullestQuota).DefaultIfEmpty().Max(),
+            Missing = { members.Where(member => member.Report is null).Select(member => member.Member.Name) },
+            LacksLearners = !members.Any(member => member.Report is not null && member.Member.Roles.Contains("learner")),
         };
-        var periods = reports.SelectMany(report => report.Periods).ToLookup(period => period.Number);
-        var currentPeriod = PeriodHistory.NumberAt(now);
-        var storeBytes = 0L;
-        for (var number = currentPeriod - PeriodHistory.Count; number < currentPeriod; number++)
+        var periods = Remember(members, now);
+        var byNumber = periods.Values.ToLookup(period => period.Number);
+        var clients = members.Select(member => member.Member).Where(member => member.Roles.Contains("client")).ToList();
+        foreach (var number in NumbersBefore(now))
         {
-            var samples = periods[number];
-            storeBytes = samples.Select(sample => sample.StoredBytes).DefaultIfEmpty().Max() is > 0 and var bytes ? bytes : storeBytes;
-            overview.WritesPerSecond.Add(samples.Sum(sample => (float)sample.Writes) / PeriodHistory.PeriodSeconds);
-            overview.ReadsPerSecond.Add(samples.Sum(sample => (float)sample.Reads) / PeriodHistory.PeriodSeconds);
-            overview.WriteP99Milliseconds.Add((float)Math.Round(FindP99(samples), 1));
-            overview.StoredBytes.Add(storeBytes);
-            if (overview.Replica is not null)
-            {
-                // The node that reads from the source knows best, and the others can only overestimate.
-                var lags = samples.Where(sample => sample.HasReplicaLagMilliseconds).Select(sample => sample.ReplicaLagMilliseconds);
-                overview.ReplicaLagMilliseconds.Add(lags.DefaultIfEmpty(-1).Min());
-            }
+            AddPoint(overview, [.. byNumber[number]]);
+
+            // Gossip knows since when a member is gone, and such a member serves nobody.
+            var uncounted = clients.Where(client => !periods.ContainsKey((client.Name, number))).ToList();
+            var isComplete = uncounted.TrueForAll(
+                client => MemberCalls.IsAway(client) && number >= PeriodHistory.NumberAt(now.AddMilliseconds(-client.AwayMilliseconds)));
+            overview.Coverage.Add(
+                uncounted.Count == clients.Count ? Coverage.NoClientNode : isComplete ? Coverage.AllClientNodes : Coverage.SomeClientNodes);
         }
 
         return overview;
+    }
+
+    private static IEnumerable<long> NumbersBefore(DateTimeOffset now) =>
+        Enumerable.Range(-PeriodHistory.Count, PeriodHistory.Count).Select(offset => PeriodHistory.NumberAt(now) + offset);
+
+    // People read and type whole seconds, and both must lie inside the window.
+    private static RecoveryWindow? InWholeSeconds(RecoveryWindow? window)
+    {
+        if (window is null)
+        {
+            return null;
+        }
+
+        var from = (window.From + 999) / 1_000 * 1_000;
+        return new() { From = from, To = Math.Max(from, window.To / 1_000 * 1_000), Healthy = window.Healthy };
+    }
+
+    private static void AddPoint(Overview overview, IReadOnlyList<Period> samples)
+    {
+        overview.WritesPerSecond.Add(samples.Sum(sample => (float)sample.Writes) / PeriodHistory.PeriodSeconds);
+        overview.ReadsPerSecond.Add(samples.Sum(sample => (float)sample.Reads) / PeriodHistory.PeriodSeconds);
+        overview.WriteP99Milliseconds.Add((float)Math.Round(FindP99(samples), 1));
+        overview.StoredBytes.Add(samples.Where(it => it.HasStoredBytes).Select(it => it.StoredBytes).DefaultIfEmpty(Unknown).Max());
+        if (overview.Replica is not null)
+        {
+            // The node that reads from the source knows best, and the others can only overestimate.
+            var lags = samples.Where(sample => sample.HasReplicaLagMilliseconds).Select(sample => sample.ReplicaLagMilliseconds);
+            overview.ReplicaLagMilliseconds.Add(lags.DefaultIfEmpty(Unknown).Min());
+        }
     }
 
     // The 99th percentile of write latency in milliseconds, from all nodes' histograms, interpolated within its bucket.
@@ -65,26 +105,28 @@ internal static class OverviewBuilder
         return 0;
     }
 
-    // Deduplicates events that several nodes report. A repeat from the same node is a new occurrence, unless the event can happen only once
-    // in a cluster (Unique), such as the election at one ballot.
-    private static List<ClusterEvent> Merge(IEnumerable<ClusterEvent> reports)
+    // A node reports no period in which nothing happened, so each one since its start counts as known.
+    private Dictionary<(string Node, long Number), Period> Remember(IReadOnlyList<MemberActivity> members, DateTimeOffset now)
     {
-        var merged = new List<ClusterEvent>();
-        var latestByKey = new Dictionary<string, ClusterEvent>(StringComparer.Ordinal);
-        foreach (var report in reports.OrderBy(report => report.Time))
+        lock (gate)
         {
-            var isKnown = latestByKey.TryGetValue(report.Key, out var earlier);
-            var newReporters = isKnown ? report.Nodes.Except(earlier!.Nodes).ToList() : [];
-            if (isKnown && (report.Unique || (newReporters.Count > 0 && report.Time - earlier!.Time <= SameEventMilliseconds)))
+            var oldest = NumbersBefore(now).First();
+            var next = known.Where(entry => entry.Key.Number >= oldest).ToDictionary();
+            foreach (var (member, report) in members.Where(member => member.Report is not null))
             {
-                earlier!.Nodes.Add(newReporters);
-            }
-            else
-            {
-                merged.Add(latestByKey[report.Key] = report.Clone());
-            }
-        }
+                var first = PeriodHistory.NumberAt(now.AddMilliseconds(-member.AgeMilliseconds));
+                foreach (var number in NumbersBefore(now).Where(number => number >= first))
+                {
+                    next.TryAdd((member.Name, number), new Period { Number = number });
+                }
 
-        return merged;
+                foreach (var period in report!.Periods.Where(period => period.Number <= PeriodHistory.NumberAt(now)))
+                {
+                    next[(member.Name, period.Number)] = period;
+                }
+            }
+
+            return known = next;
+        }
     }
 }

@@ -175,7 +175,9 @@ internal sealed class StatusReporter : INodeStatusSource, ITickObserver
             timings = timings.Follow(meters.MedianSync.Read(), ReadRoundTrip(current.Leader));
             PublishByGossip(current);
             healthLog.Observe(current.Assessment.Cluster, now);
-            if (current.Learner is { } learner)
+
+            // A learner that has applied nothing does not know the store yet.
+            if (current.Learner is { AppliedTo: > 0 } learner)
             {
                 requests.Recorder.Traffic.Periods.SetStored(current.ReportedAt, learner.StoreBytes);
                 eventLog.History.FollowQuotas(learner.Quotas.Fullest);

@@ -18,11 +18,18 @@ internal sealed class EventHistory(string node, TimeProvider timeProvider)
     private const double FullUsageRatio = 0.99;
     private const double RecoveredUsageRatio = 0.9;
 
+    // Further suspicions are not remembered, which only makes an event a few seconds late.
+    private const int SuspectsMax = 1_024;
+
     private readonly Lock gate = new();
     private readonly Queue<ClusterEvent> events = new();
+    private readonly Dictionary<string, long> suspectedAt = new(StringComparer.Ordinal);
     private bool isPrefixFull;
+    private bool hasServed;
 
-    public void AddStart() => Add($"start {node}", $"{node} started");
+    private long Now => timeProvider.GetUtcNow().ToUnixTimeMilliseconds();
+
+    public void AddStart() => Add(EventKeys.Start + node, $"{node} started");
 
     /// <summary>Records the first sentence of a warning in the log.</summary>
     public void AddWarning(string warning)
@@ -36,25 +43,26 @@ internal sealed class EventHistory(string node, TimeProvider timeProvider)
 
     public void Add(Event roleEvent)
     {
+        var silentSince = FollowSuspicions(roleEvent);
         switch (roleEvent)
         {
             case MemberDied(var name, _):
-                Add($"away {name}", $"{name} is unreachable", isWarning: true);
+                Keep(new() { Time = silentSince ?? Now, Key = EventKeys.Away + name, Text = $"{name} is unreachable", Warning = true });
                 break;
             case MemberLeft(var name):
-                Add($"stop {name}", $"{name} stopped");
+                Add(EventKeys.Stop + name, $"{name} stopped");
                 break;
             case MemberReturned(var name, _):
-                Add($"back {name}", $"{name} is back");
+                Add(EventKeys.Back + name, $"{name} is back");
                 break;
             case MemberRestarted(var name, _):
-                Add($"start {name}", $"{name} started");
+                Add(EventKeys.Start + name, $"{name} started");
                 break;
             case LeadershipWon won:
-                Add($"leader {won.Ballot}", $"{node} leads", isUnique: true);
+                Add(EventKeys.Leader + won.Ballot, $"{node} leads", isUnique: true);
                 break;
             case LeaderChanged(var leader, var ballot):
-                Add($"leader {ballot}", $"{leader} leads", isUnique: true);
+                Add(EventKeys.Leader + ballot, $"{leader} leads", isUnique: true);
                 break;
             case AcceptorChangeCompleted { Configuration: var next }:
                 var names = string.Join(", ", next.Acceptors.Select(acceptor => acceptor.Name));
@@ -66,19 +74,24 @@ internal sealed class EventHistory(string node, TimeProvider timeProvider)
             default:
                 if (DescribeFault(roleEvent) is { } text)
                 {
-                    Add(text, text, isWarning: true);
+                    Keep(new() { Time = Now, Key = text, Text = text, Warning = true, Fault = true });
                 }
 
                 break;
         }
     }
 
-    /// <summary>Records a change of the cluster's state or fault tolerance, except the first after this node's start.</summary>
+    /// <summary>
+    /// Records a change of the cluster's state or fault tolerance, except the first after this node's start, and a new reason for an
+    /// outage: "no leader" is known seconds before "no majority". Only one thread calls it.
+    /// </summary>
     public void Add(ClusterHealth health, ClusterHealth previous)
     {
-        if ((health.State, health.MayFail) != (previous.State, previous.MayFail) && previous != ClusterHealth.Starting)
+        var hasNewReason = hasServed && health.State == ClusterHealthState.DoesNotServe && ReasonOf(health) != ReasonOf(previous);
+        hasServed |= health.State < ClusterHealthState.DoesNotServe;
+        if (hasNewReason || ((health.State, health.MayFail) != (previous.State, previous.MayFail) && previous != ClusterHealth.Starting))
         {
-            Add($"health {health.State}", $"the cluster {health.Sentence.Split(';')[0]}", health.State > previous.State);
+            Add(EventKeys.Health + health.State, $"the cluster {HeadlineOf(health)}", hasNewReason || health.State > previous.State);
         }
     }
 
@@ -101,6 +114,40 @@ internal sealed class EventHistory(string node, TimeProvider timeProvider)
         }
     }
 
+    private static string HeadlineOf(ClusterHealth health) => health.Sentence.Split(';')[0];
+
+    // Numbers may change every second.
+    private static string ReasonOf(ClusterHealth health) => string.Concat(HeadlineOf(health).Where(letter => !char.IsAsciiDigit(letter)));
+
+    // A member is declared dead some seconds after it fell silent, when its effects have long been reported. Returns the earlier time.
+    private long? FollowSuspicions(Event roleEvent)
+    {
+        var name = roleEvent switch
+        {
+            MemberSuspected it => it.Name,
+            MemberDied it => it.Name,
+            MemberCleared it => it.Name,
+            MemberRestarted it => it.Name,
+            MemberLeft it => it.Name,
+            _ => null,
+        };
+        if (name is null)
+        {
+            return null;
+        }
+
+        lock (gate)
+        {
+            long? since = suspectedAt.Remove(name, out var time) ? time : null;
+            if (roleEvent is MemberSuspected && suspectedAt.Count < SuspectsMax)
+            {
+                suspectedAt[name] = since ?? Now;
+            }
+
+            return since;
+        }
+    }
+
     private string? DescribeFault(Event roleEvent) => roleEvent switch
     {
         BlankInFormedCluster => $"{node} has an empty disk",
@@ -115,12 +162,15 @@ internal sealed class EventHistory(string node, TimeProvider timeProvider)
     };
 
     // The key identifies equal events. A unique event, such as the election at one ballot, happens only once in the cluster.
-    private void Add(string key, string text, bool isWarning = false, bool isUnique = false)
+    private void Add(string key, string text, bool isWarning = false, bool isUnique = false) =>
+        Keep(new() { Time = Now, Key = key, Text = text, Warning = isWarning, Unique = isUnique });
+
+    private void Keep(ClusterEvent next)
     {
         lock (gate)
         {
             // Skip repeats: each role of a process reports the same new leader, and a fault is reported at every retry.
-            if (events.Count > 0 && (isUnique || isWarning) && events.Last().Key == key)
+            if ((next.Unique || next.Warning) && events.LastOrDefault() is { } last && (last.Key, last.Text) == (next.Key, next.Text))
             {
                 return;
             }
@@ -130,8 +180,8 @@ internal sealed class EventHistory(string node, TimeProvider timeProvider)
                 events.Dequeue();
             }
 
-            var time = timeProvider.GetUtcNow().ToUnixTimeMilliseconds();
-            events.Enqueue(new() { Time = time, Key = key, Text = text, Warning = isWarning, Unique = isUnique, Nodes = { node } });
+            next.Nodes.Add(node);
+            events.Enqueue(next);
         }
     }
 }

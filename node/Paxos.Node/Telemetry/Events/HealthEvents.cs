@@ -44,7 +44,7 @@ internal sealed class HealthEvents(string node, Action<string, bool> add)
 
         if (condition is not null)
         {
-            add(assessment.IsReady ? $"{node} is ready again" : $"{node} is not ready ({assessment.Condition})", !assessment.IsReady);
+            add(EventKeys.OfReadiness(node, assessment.Condition), !assessment.IsReady);
         }
 
         condition = assessment.Condition;

@@ -36,6 +36,21 @@ internal sealed class ClusterPage(IPage tab) : IAsyncDisposable
         await tab.EvaluateExpressionAsync($"{Find(selector, text)}.click()");
     }
 
+    public async Task ScrollAndClickAsync(string selector, string text)
+    {
+        await UntilShownAsync(selector, text);
+        await tab.EvaluateExpressionAsync($"{Find(selector, text)}.scrollIntoView({{ block: 'center' }})");
+        await ClickAsync(selector, text);
+    }
+
+    /// <summary>Waits until the element is in the window, and nothing covers its beginning.</summary>
+    public Task UntilInViewAsync(string selector, string text) => tab.WaitForAsync(
+        "((it, box = it?.getBoundingClientRect()) => it?.contains(document.elementFromPoint(box.x + 8, box.y + 8)))"
+        + $"({Find(selector, text)})");
+
+    public Task<string[]> TextsAsync(string selector) =>
+        tab.EvaluateFunctionAsync<string[]>("(selector) => [...document.querySelectorAll(selector)].map((it) => it.textContent)", selector);
+
     public async Task FillAsync(string selector, string text)
     {
         await tab.EvaluateExpressionAsync($"document.querySelector({Quote(selector)}).select()");

@@ -94,13 +94,15 @@ public sealed class ClusterPageTests(BrowserFixture browser) : IClassFixture<Bro
         await using var cluster = await CombinedCluster.StartAsync(
             1, ShowKeys, "clusterName: orders", $"archive: {archive}", "archiveInterval: 1s");
         var client = cluster.Clients[0];
+        await Task.WhenAll(Enumerable.Range(1_000, 120).Select(lease => PutLeasedAsync(client, lease, $"hosts/{lease}", "10.0.0.7")));
         await PutLeasedAsync(client, 0xb2, "jobs/nightly/b2", "worker-7");
         await PutLeasedAsync(client, 0xa1, "jobs/nightly/a1", Markup);
-        await Task.WhenAll(Enumerable.Range(1_000, 120).Select(lease => PutLeasedAsync(client, lease, $"pods/{lease}", "10.0.0.7")));
         await using var page = await ClusterPage.OpenAsync(browser, cluster.Nodes[0]);
 
         await page.UntilShownAsync("h1", "orders, primary: Serving");
         await page.UntilShownAsync("#numbers .panel:has(time)", "Recovery window");
+        await page.ClickAsync("#tree a", "hosts/");
+        await page.UntilShownAsync("#tree a", "1000");
         await page.ClickAsync("#tabs a", "Leases");
         await page.UntilShownAsync("#locks tr", "holdsjobs/nightly/b2 = worker-7");
         await page.UntilShownAsync("#locks tr", $"waitsjobs/nightly/a1 = {Markup}");
@@ -111,7 +113,7 @@ public sealed class ClusterPageTests(BrowserFixture browser) : IClassFixture<Bro
         await page.UntilShownAsync("#locks tr", "holdsjobs/nightly/a1");
         await page.ClickAsync("#leases a", "Next keys");
         await page.ClickAsync("#leases a", $"{1_119:x}");
-        await page.UntilShownAsync("#leases tbody tr:only-child", "pods/1119");
+        await page.UntilShownAsync("#leases tbody tr:only-child", "hosts/1119");
 
         Directory.Move(archive, $"{archive}-away");
         await File.WriteAllTextAsync(archive, "no folder");
@@ -173,8 +175,10 @@ public sealed class ClusterPageTests(BrowserFixture browser) : IClassFixture<Bro
             await PutLeasedAsync(cluster.Clients[0], prefix.Length, $"{prefix}{prefix.Length:x}", "blue");
         }
 
+        await SetQuotaAsync(cluster, "hidden/", 260);
         await using var page = await ClusterPage.OpenAsync(browser, cluster["learner1"]);
         await page.UntilShownAsync("#failure", "page-show-keys");
+        await page.UntilShownAsync("#notices", "of its quota");
         await AddShopperAsync(new Auth.AuthClient(cluster.Clients[0].Channel));
         await cluster.EnableUsersAsync();
 
@@ -184,6 +188,12 @@ public sealed class ClusterPageTests(BrowserFixture browser) : IClassFixture<Bro
         await page.UntilShownAsync("#failure", "authentication failed");
         await LogInAsync(page, "right");
         await page.UntilShownAsync("#tree", "shop/");
+        await page.Tab.EvaluateExpressionAsync("refreshQuotaShare()");
+        Assert.DoesNotContain("of its quota", await page.Tab.TextAsync("#notices"), StringComparison.Ordinal);
+        await page.GoAsync("tab=keys&key=secret");
+        await page.UntilShownAsync("#versions", "Your user may not read this key.");
+        await page.GoAsync("tab=keys&key=shop/none");
+        await page.UntilShownAsync("#versions", "No versions of this key.");
         await page.AssertUsableAsync("one-prefix");
         await page.GoAsync("tab=leases");
         await page.UntilShownAsync("#locks", "shop/5");

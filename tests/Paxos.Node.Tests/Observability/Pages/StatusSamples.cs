@@ -193,7 +193,7 @@ internal static class StatusSamples
 
     public static Assessment NotReady(NodeCondition condition, string reason) => new(condition, reason, Ready.Cluster);
 
-    private static ClusterMember Member(string name, string role, int number, long applied) => new()
+    public static ClusterMember Member(string name, string role, int number, long applied) => new()
     {
         Name = name,
         Roles = [role],

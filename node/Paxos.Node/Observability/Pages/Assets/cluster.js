@@ -21,6 +21,9 @@ let lastStatus = null;
 let lastOverview = null;
 let lastContact = 0;
 
+// How full the fullest quota is that concerns the reader.
+let quotaShare = 0;
+
 // Tried once, so that whoever logs out can give another user.
 let mayUseBrowsersLogin = true;
 
@@ -88,7 +91,7 @@ async function refreshPart(isNew) {
 }
 
 function renderOverview() {
-  renderNotices(lastStatus, lastOverview);
+  renderNotices(lastStatus, lastOverview, quotaShare);
   if (lastOverview === null) return;
   renderNumbers(lastOverview);
   renderEvents(lastOverview);
@@ -128,6 +131,19 @@ async function refreshStatus() {
   refreshPart(false);
 }
 
+// Where there are users, the reader is warned only of the quotas that its user may read.
+/** @type {(fullest: number) => Promise<number>} */
+async function findQuotaShare(fullest) {
+  if (fullest < quotaWarnedAt) return fullest;
+  try {
+    return Math.max(0, ...((await ask('quotas', {})).quotas ?? []).map(shareOf));
+  } catch (failure) {
+    const needsLogin = failure instanceof Refusal && failure.code === unauthenticated;
+    if (needsLogin && mayUseBrowsersLogin) showFailure(failure);
+    return lastStatus?.usersEnabled || needsLogin ? 0 : fullest;
+  }
+}
+
 async function refreshOverview() {
   try {
     const response = await fetch(besidePage('api/overview'), { signal: AbortSignal.timeout(overviewEveryMs) });
@@ -136,6 +152,12 @@ async function refreshOverview() {
     // The summary says when the node does not respond.
   }
   renderOverview();
+}
+
+// Apart from the overview, which must not wait for a quorum.
+async function refreshQuotaShare() {
+  quotaShare = await findQuotaShare(lastOverview?.fullest_quota ?? 0);
+  renderNotices(lastStatus, lastOverview, quotaShare);
 }
 
 /** @type {(refresh: () => Promise<void>, everyMs: number) => Promise<void>} */
@@ -174,4 +196,5 @@ phone.addEventListener('change', followAddress);
 
 repeat(refreshStatus, statusEveryMs);
 repeat(refreshOverview, overviewEveryMs);
+repeat(refreshQuotaShare, statusEveryMs);
 followAddress();

@@ -44,11 +44,11 @@ function renderSummary({ service, health, name, clusterName, clusterId, version 
   const reason = service.sentence.match(/[:;] (.*)/)?.[1];
   // Acceptors and proposers hear of a mode only where there is replication.
   const mode = health.mode || health.servesWrites ? `, ${String(health.mode ?? 'Primary').toLowerCase()}` : '';
-  setText(byId('cluster'), `${clusterName || `Cluster ${clusterId.slice(0, 8)}`}${mode}: `);
+  setText(byId('cluster'), `${clusterName || (isKnownId(clusterId) ? `Cluster ${clusterId.slice(0, 8)}` : 'Cluster')}${mode}: `);
   showSummary(
     verdict + (problems || spare), problems && tone === 'good' ? 'warn' : tone,
     reason ? `${reason.split('; ').map(keepNames).join('. ')}.` : '', `seen by ${name}`);
-  setText(byId('facts'), `cluster ${clusterId}, version ${version}`);
+  setText(byId('facts'), `cluster ${isKnownId(clusterId) ? clusterId : 'unknown'}, version ${version}`);
 }
 
 // A sentence that begins with the name of a node keeps its spelling.

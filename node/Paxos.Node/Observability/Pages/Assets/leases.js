@@ -5,7 +5,7 @@
 const leaseName = (lease) => BigInt.asUintN(64, BigInt(lease)).toString(16);
 
 /** @type {(lease: string | undefined) => Child} */
-const leaseLink = (lease) => (lease ? link(addressWith({ tab: 'leases', lease: leaseName(lease), prefix: '', from: '' }), 'name', leaseName(lease)) : 'no lease');
+const leaseLink = (lease) => (lease ? link(addressWith({ tab: 'leases', lease: leaseName(lease), under: '', from: '' }), 'name', leaseName(lease)) : 'no lease');
 
 /** @type {(key: LeasedKey) => string} */
 const timeLeft = ({ granted_seconds: granted, remaining_seconds: remaining }) => (
@@ -27,22 +27,30 @@ function lockPart({ prefix, contenders, first = [] }) {
 }
 
 /** @type {(answer: Answers['leases']) => void} */
-function renderLeases({ keys = [], locks = [], next }) {
+function renderLeases({ keys = [], locks = [], next, locks_next: locksNext }) {
   const rows = [...new Set(keys.map(({ lease }) => lease))].map((lease) => {
     const own = keys.filter((key) => key.lease === lease);
     return [leaseLink(lease), build('div', '', ...own.map(leasedKey)), timeLeft(own[0])];
   });
-  draw('locks', ...locks.flatMap(lockPart));
+  const isFiltered = ['under', 'lease', 'from'].some(filter);
   draw(
-    'leases', build('h3', '', 'Leases with keys'),
+    'locks',
+    isFiltered && build('p', 'soft', 'Locks among other keys are left out. ', link(addressWith({ under: '', lease: '', from: '' }), '', 'Show all')),
+    ...locks.flatMap(lockPart),
+    locksNext !== undefined && build(
+      'p', 'soft', `The search for locks has stopped at ${shorten(nameOf(locksNext))}. `,
+      link(addressWith({ from: nameOf(locksNext) }), '', 'Search on')));
+  draw(
+    'leases', build('h3', '', 'Leases with keys'), previousKeys(),
     rows.length > 0 ? table(['Lease', 'Keys and values', 'Time left .number short'], rows) : remark(next ? 'None among the keys so far.' : 'None here.'),
-    next !== undefined && link(addressWith({ from: nameOf(next) }), 'more', 'Next keys'));
+    nextKeys(next));
+  showAnew('leases', filter('from'));
 }
 
 /** @type {Part} */
 async function loadLeases() {
   const lease = filter('lease').trim() || '0';
   if (!/^[0-9a-f]{1,16}$/i.test(lease)) throw new Refusal({ message: `A lease has up to 16 hexadecimal digits. Correct "${shorten(lease)}".` });
-  const answer = await ask('leases', { prefix: base64Of(filter('prefix')), from: base64Of(filter('from')), lease: `${BigInt.asIntN(64, BigInt(`0x${lease}`))}` });
+  const answer = await ask('leases', { prefix: base64Of(filter('under')), from: base64Of(filter('from')), lease: `${BigInt.asIntN(64, BigInt(`0x${lease}`))}` });
   return () => renderLeases(answer);
 }

@@ -1,7 +1,7 @@
 // The logs of all nodes: the newest lines, or those around an event.
 
 const beforeEventMs = 15000;
-const afterEventMs = 5000;
+const afterEventMs = 15000;
 
 /** @type {(log: Answers['log']) => void} */
 function renderLog({ lines = [], omitted, missing }) {

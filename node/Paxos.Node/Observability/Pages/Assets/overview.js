@@ -1,6 +1,4 @@
-// The numbers and the events, which the node collects from all others.
-
-const eventsShown = 12;
+// The numbers and the notices, which the node collects from all others.
 
 // The same threshold as the alert.
 const quotaWarnedAt = 0.8;
@@ -8,72 +6,88 @@ const quotaWarnedAt = 0.8;
 // These follow from the settings and stay, so in the colour of a warning they would teach the reader to overlook that colour.
 const standingAdvice = /^(Authentication is enabled over plaintext|At the current value sizes)/;
 
-/** @type {(points: number[]) => Element} */
-function curve(points) {
-  const [svg, line] = ['svg', 'polyline'].map((name) => document.createElementNS('http://www.w3.org/2000/svg', name));
+const unknown = -1;
+
+/** @type {(name: string, attributes: Record<string, string>) => Element} */
+function shape(name, attributes) {
+  const element = document.createElementNS('http://www.w3.org/2000/svg', name);
+  for (const [attribute, value] of Object.entries(attributes)) element.setAttribute(attribute, value);
+  return element;
+}
+
+// The line has a gap where a point is unknown, and is dotted where the true value may be higher.
+/** @type {(points: number[], isPartial: boolean[]) => Element} */
+function curve(points, isPartial) {
   const highest = Math.max(0, ...points) || 1;
-  // A negative point was not measured.
-  line.setAttribute('points', points.flatMap((value, index) => (value < 0 ? [] : `${index},${(100 - 100 * value / highest).toFixed(1)}`)).join(' '));
-  const attributes = { class: 'curve', viewBox: `0 0 ${points.length - 1} 100`, preserveAspectRatio: 'none', 'aria-hidden': 'true' };
-  for (const [name, value] of Object.entries(attributes)) svg.setAttribute(name, value);
-  svg.append(line);
+  /** @type {(index: number) => string} */
+  const place = (index) => `${index},${(100 - 100 * points[index] / highest).toFixed(1)}`;
+  /** @type {{ partial: boolean, places: string[] }[]} */
+  const lines = [];
+  for (const index of [...points.keys()].filter((one) => points[one] >= 0)) {
+    const [partial, continues] = [isPartial[index] === true, points[index - 1] >= 0];
+    if (!continues || lines[lines.length - 1].partial !== partial) lines.push({ partial, places: [place(continues ? index - 1 : index)] });
+    lines[lines.length - 1].places.push(place(index));
+  }
+  const svg = shape('svg', { class: 'curve', viewBox: `0 0 ${points.length - 1} 100`, preserveAspectRatio: 'none', 'aria-hidden': 'true' });
+  svg.append(...lines.map(({ partial, places }) => shape('polyline', { class: partial ? 'partial' : '', points: places.join(' ') })));
   return svg;
 }
 
-/** @type {(title: string, points: number[], format: (value: number) => string, note?: string) => HTMLElement} */
-const tile = (title, points, format, note) => build(
-  'div', 'panel', build('h2', 'soft', title), build('p', 'figure', format(points.at(-1) ?? 0)), curve(points),
-  remark(note ?? `10 min, up to ${format(Math.max(...points))}`));
+/** @type {(title: string, points: number[], format: (value: number) => string, more?: TileOptions) => HTMLElement} */
+function tile(title, points, format, { note, isPartial = [], absent = 'unknown' } = {}) {
+  const [last, highest] = [points.at(-1) ?? unknown, Math.max(...points)];
+  const range = highest < 0 ? '10 min' : `10 min, up to ${format(highest)}`;
+  const gaps = isPartial.some((partial, index) => partial && points[index] >= 0) ? '; dotted without some client nodes' : '';
+  return build(
+    'div', 'panel', build('h2', 'soft', title), build('p', 'figure', last < 0 ? absent : format(last)), curve(points, isPartial),
+    remark(note ?? range + gaps));
+}
 
 /** @type {(value: number) => string} */
 const perSecond = (value) => `${count(value < 10 ? Math.round(value * 10) / 10 : Math.round(value))}/s`;
 
 /** @type {(value: number) => string} */
-const lagText = (value) => (value < 0 ? '–' : value < 1000 ? `${count(value)} ms` : duration(value));
+const latency = (value) => (value < 1000 ? `${count(value < 10 ? value : Math.round(value))} ms` : duration(value));
 
 /** @type {(overview: Overview) => HTMLElement} */
-function recoveryTile({ recovery_window: range }) {
+function recoveryTile({ recovery_window: range, lacks_learners: lacksLearners }) {
   const title = build('h2', 'soft', 'Recovery window');
-  if (!range) return build('div', 'panel', title, build('p', 'figure', '–'), remark('No node reports a time that can be restored.'));
+  if (!range) {
+    const reason = lacksLearners ? 'No learner responds.' : 'No learner reports one.';
+    return build('div', 'panel', title, build('p', 'figure', 'unknown'), remark(`${reason} paxosctl backup list reads the archive itself.`));
+  }
   const [from, to] = [Number(range.from), Number(range.to)];
   /** @type {(word: string, time: number) => HTMLElement} */
   const end = (word, time) => build('p', 'soft', `${word} ${dateOf(time)}, `, clock(time), zone() ? ' UTC' : '');
   return build(
-    'div', 'panel', title, build('p', 'figure', duration(Math.max(0, to - from))), end('from', from), end('to', to),
+    'div', 'panel', title, build('p', 'figure', duration(to - from)), end('from', from), end('to', to),
     !range.healthy && build('p', '', sign('warn'), ' The archive is not healthy.'));
+}
+
+/** @type {(overview: Overview) => string} */
+function backupNote({ backup_time: time, has_archive: hasArchive, lacks_learners: lacksLearners }) {
+  if (time) return `backup ${shortDuration(Math.max(0, Date.now() - Number(time)))} ago`;
+  if (lacksLearners) return 'backups unknown: no learner responds';
+  return hasArchive ? 'no backup yet' : 'no archive of backups';
 }
 
 /** @type {(overview: Overview) => void} */
 function renderNumbers(overview) {
+  const { coverage, replica } = overview;
   const limit = overview.store_limit_bytes ? `, of ${bytes(Number(overview.store_limit_bytes))}` : '';
-  const backup = overview.backup_time ? `backup ${shortDuration(Math.max(0, Date.now() - Number(overview.backup_time)))} ago`
-    : overview.has_archive ? 'no backup yet' : 'no archive of backups';
+  const isPartial = coverage.map((one) => one === 'SOME_CLIENT_NODES');
+  /** @type {(points: number[]) => number[]} */
+  const counted = (points) => points.map((value, index) => (coverage[index] === 'NO_CLIENT_NODE' ? unknown : value));
+  // Without writes there is no percentile.
+  const percentiles = overview.write_p99_milliseconds.map((value) => value || unknown);
   draw(
     'numbers',
-    overview.replica !== undefined && tile('Lag', [...overview.replica_lag_milliseconds ?? [], Number(overview.replica.lag_milliseconds ?? 0)], lagText),
-    tile('Writes', overview.writes_per_second, perSecond),
-    tile('Reads', overview.reads_per_second, perSecond),
-    tile('Write p99', overview.write_p99_milliseconds, (value) => (value > 0 ? `${count(value < 10 ? value : Math.round(value))} ms` : '–')),
-    tile(`Stored${limit}`, overview.stored_bytes, bytes, backup),
-    overview.has_archive === true && recoveryTile(overview));
-}
-
-/** @type {(overview: Overview) => void} */
-function renderEvents({ events = [], missing }) {
-  const shown = filter('events') === 'all' ? events : events.slice(0, eventsShown);
-  const rows = shown.flatMap(({ time, text, warning, nodes }, index) => {
-    const date = dateOf(Number(time));
-    // A node that is cut off sees all others as down.
-    const witness = nodes.length === 1 && !text.includes(nodes[0]) && build('span', 'soft', ` seen by ${nodes[0]}`);
-    return [
-      (index === 0 || date !== dateOf(Number(shown[index - 1].time))) && build('h3', 'soft', zone() ? `${date}, UTC` : date),
-      link(addressWith({ tab: 'log', at: time, node: '', level: '', text: '' }), 'event', clock(Number(time)),
-        warning ? sign('warn') : create('span'), build('span', '', text, witness)),
-    ];
-  });
-  draw(
-    'events', ...rows, events.length === 0 && remark('Nothing yet.'),
-    shown.length < events.length && link(addressWith({ events: 'all' }), 'more', `All ${events.length} events`), withoutNodes(missing));
+    replica !== undefined && tile('Lag', [...overview.replica_lag_milliseconds ?? [], Number(replica.lag_milliseconds ?? 0)], latency),
+    tile('Writes', counted(overview.writes_per_second), perSecond, { isPartial }),
+    tile('Reads', counted(overview.reads_per_second), perSecond, { isPartial }),
+    tile('Write p99', percentiles, latency, { absent: coverage.at(-1) === 'ALL_CLIENT_NODES' ? 'no writes' : 'unknown' }),
+    tile(`Stored${limit}`, [...overview.stored_bytes, ...(overview.lacks_learners ? [unknown] : [])], bytes, { note: backupNote(overview) }),
+    (overview.has_archive === true || overview.lacks_learners === true) && recoveryTile(overview));
 }
 
 /** @type {(replica: ReplicaSummary) => HTMLElement} */
@@ -84,9 +98,8 @@ function replicaNotice(replica) {
   return build('p', replica.healthy ? 'panel' : 'notice', `Read-only replica: ${replica.sentence}. Lag: ${lag}. ${compared}`);
 }
 
-/** @type {(status: Status | null, overview: Overview | null) => void} */
-function renderNotices(status, overview) {
-  const share = overview?.fullest_quota ?? 0;
+/** @type {(status: Status | null, overview: Overview | null, share: number) => void} */
+function renderNotices(status, overview, share) {
   const replica = overview?.replica;
   const warnings = (status?.warnings ?? []).map(String).filter((warning) => !replica || !warning.startsWith('Replication: '));
   draw(

@@ -1,6 +1,7 @@
 // The state of the node and its cluster, read once a second.
 
-const isRelayed = /\/nodes\/[^/]+\/$/.test(location.pathname);
+const relayedName = location.pathname.match(/\/nodes\/([^/]+)\/$/)?.[1];
+const isRelayed = relayedName !== undefined;
 
 const statusEveryMs = 1000;
 /** @type {Record<string, [string, Tone]>} */
@@ -70,8 +71,8 @@ function renderHead(status) {
   setText(byId('condition'), status.condition);
   setTone(byId('condition'), conditionTones[status.condition] ?? 'warn');
   renderTerms(byId('facts'), [
-    { term: 'cluster', value: status.clusterId },
-    { term: 'epoch', value: String(status.epoch) },
+    { term: 'cluster', value: isKnownId(status.clusterId) ? status.clusterId : 'unknown' },
+    { term: 'epoch', value: isKnownId(status.clusterId) ? String(status.epoch) : 'unknown' },
     { term: 'acceptors', value: status.acceptors.map(({ name }) => name).join(', ') || '–' },
     { term: 'version', value: status.version },
     { term: 'TLS', value: tlsState(status) },
@@ -91,6 +92,10 @@ function renderHead(status) {
   }
   condition = status.condition;
 }
+
+// The first slot is 1. A node reports 0 until it has heard of one.
+/** @type {(slot: number) => string} */
+const slotText = (slot) => (slot === 0 ? 'unknown' : count(slot));
 
 /** @type {(status: Status) => void} */
 function renderTiles(status) {
@@ -113,12 +118,12 @@ function renderTiles(status) {
     },
     {
       term: 'Chosen slot',
-      value: count(status.chosenSlot),
-      note: rate === null ? '' : `${plural(Math.round(rate), 'batch', 'batches')} per second`,
+      value: slotText(status.chosenSlot),
+      note: rate === null || status.chosenSlot === 0 ? '' : `${plural(Math.round(rate), 'batch', 'batches')} per second`,
     },
     {
       term: 'Applied slot',
-      value: count(status.appliedSlot),
+      value: status.learner ? count(status.appliedSlot) : slotText(status.appliedSlot),
       note: !status.learner ? 'by the learners' : status.chosenSlot === 0 ? '' : behind === 0 ? 'up to date' : `${count(behind)} behind`,
       noteTone: behind > 1000 ? 'warn' : undefined,
     },
@@ -153,20 +158,20 @@ const sections = {
     { term: 'Space', value: acceptor.spaceState, tone: acceptor.spaceState === 'Ok' ? undefined : 'bad' },
     { term: 'Disk full in', value: acceptor.diskFullInSeconds ? duration(acceptor.diskFullInSeconds * 1000) : '–' },
     { term: 'Votes held', value: count(acceptor.votes) },
-    { term: 'Chosen to', value: count(acceptor.chosenTo) },
+    { term: 'Chosen to', value: slotText(acceptor.chosenTo) },
     { term: 'Trimmed to', value: acceptor.trimmedTo === 0 ? '–' : count(acceptor.trimmedTo) },
     { term: 'Faulty slots', value: count(acceptor.faultySlots), tone: toneIfAny(acceptor.faultySlots, 'bad') },
     { term: 'Journal', value: bytes(acceptor.journalBytes) },
     { term: 'Groups written', value: count(acceptor.journalGroups) },
-    { term: 'fsync, last', value: milliseconds(acceptor.fsyncLastMs) },
+    { term: 'fsync, last', value: acceptor.fsyncLastMs === 0 ? '–' : milliseconds(acceptor.fsyncLastMs) },
     { term: 'fsync, in flight', value: milliseconds(acceptor.fsyncUnderWayMs), tone: toneIfAny(acceptor.fsyncUnderWayMs - 1000, 'bad') },
-    { term: 'fsync, slowest', value: milliseconds(acceptor.fsyncMaxMs), tone: slowTone(acceptor.fsyncMaxMs) },
+    { term: 'fsync, slowest', value: acceptor.fsyncMaxMs === 0 ? '–' : milliseconds(acceptor.fsyncMaxMs), tone: slowTone(acceptor.fsyncMaxMs) },
     { term: 'Promised ballot', value: acceptor.promisedBallot, wide: true },
     { term: 'Disk id', value: acceptor.diskId || '–', wide: true },
   ]],
   learner: ['Learner', ({ learner, memory }) => learner && [
     { term: 'Applied to', value: count(learner.appliedTo) },
-    { term: 'Chosen to', value: count(learner.chosenTo) },
+    { term: 'Chosen to', value: slotText(learner.chosenTo) },
     { term: 'Revision', value: count(learner.revision) },
     { term: 'Compacted to', value: learner.compactRevision === 0 ? '–' : count(learner.compactRevision) },
     { term: 'Keys', value: count(learner.keys) },
@@ -264,5 +269,8 @@ document.querySelectorAll('[data-height]').forEach((element) => heights.observe(
 // Below another node's page only the status and the log are relayed.
 if (isRelayed) byId('cluster').setAttribute('href', '../../');
 byId('footer').hidden = isRelayed;
+
+// A node that is down sends no status with its name.
+if (isRelayed) setText(byId('name'), relayedName);
 
 pollStatus();

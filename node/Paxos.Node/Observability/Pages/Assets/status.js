@@ -16,6 +16,10 @@ const awayStates = ['Suspect', 'Dead', 'Left'];
 /** @type {(member: Member) => boolean} */
 const isAway = (member) => awayStates.includes(member.state);
 
+// A node that has not found its cluster reports zeros.
+/** @type {(clusterId: string) => boolean} */
+const isKnownId = (clusterId) => /[^0]/.test(clusterId);
+
 // Null where the node does not respond.
 /** @type {(path: string) => Promise<Status | null>} */
 async function fetchStatus(path) {

@@ -1,10 +1,14 @@
 // Keys and values as text. Bytes are kept in strings of one character a byte, as atob gives them.
 
-const diffCellsMax = 250000;
 const indentMax = 20;
 
 // Characters that are invisible, or that turn a line around.
-const unseen = /[\p{Cc}\p{Cf}\p{Zl}\p{Zp}]/gu;
+const unseen = /[\p{Cc}\p{Cf}\p{Zl}\p{Zp}]/u;
+
+// But scripts such as Persian are spelled with joiners, and emoji and flags with joiners and tags. Next to ASCII, a joiner only hides.
+const joinable = /(?!\p{ASCII})[\p{L}\p{M}\p{Extended_Pictographic}\p{Emoji_Modifier}]/u.source;
+const spelling = `(?<=${joinable})\\p{Join_Control}(?=${joinable})|\\u{1f3f4}[\\u{e0061}-\\u{e007a}]{4,6}\\u{e007f}`;
+const spellingOrUnseen = new RegExp(`(${spelling})|${unseen.source}`, 'gu');
 
 /** @type {(raw: string) => string | null} */
 function decodeUtf8(raw) {
@@ -24,12 +28,15 @@ const hex = (one) => one.charCodeAt(0).toString(16).padStart(2, '0');
 /** @type {(raw: string) => string} */
 const escapeBytes = (raw) => Array.from(raw, (one) => `\\x${hex(one)}`).join('');
 
+/** @type {(text: string) => string} */
+const escapeUnseen = (text) => text.replace(spellingOrUnseen, (one, spelled) => spelled ?? escapeBytes(encodeUtf8(one)));
+
 // A key as it is shown, typed, and kept in the address. What cannot be seen is written as \xff.
 /** @type {(base64: string | undefined) => string} */
 function nameOf(base64) {
   const raw = atob(base64 ?? '');
-  const text = decodeUtf8(raw)?.replaceAll('\\', escapeBytes).replace(unseen, (one) => escapeBytes(encodeUtf8(one)));
-  return text ?? raw.replace(/[^ -[\]-~]/g, escapeBytes);
+  const text = decodeUtf8(raw)?.replaceAll('\\', escapeBytes);
+  return text === undefined ? raw.replace(/[^ -[\]-~]/g, escapeBytes) : escapeUnseen(text);
 }
 
 // The reverse of nameOf.
@@ -54,44 +61,18 @@ function indentJson(text) {
   });
 }
 
-/** @type {(base64: string | undefined, isCut: boolean) => { kind: string, lines: string[] }} */
-function describeValue(base64, isCut) {
-  const raw = atob(base64 ?? '');
+/** @type {(sent: string, size: number) => ShownValue} */
+function describeValue(sent, size) {
+  const raw = atob(sent);
+  const isCut = raw.length < size;
   // A cut may fall into a character of up to four bytes.
   const text = (isCut ? [0, 1, 2, 3] : [0]).map((less) => decodeUtf8(raw.slice(0, raw.length - less))).find((one) => one !== null);
   if (text === undefined || text.includes('\0')) {
     const rows = raw.match(/[^]{1,8}/g) ?? [];
-    return { kind: 'bytes', lines: rows.map((row) => `${Array.from(row, hex).join(' ').padEnd(25)}${row.replace(/[^ -~]/g, '.')}`) };
+    const dump = rows.map((row) => `${Array.from(row, hex).join(' ').padEnd(25)}${row.replace(/[^ -~]/g, '.')}`);
+    return { kind: 'bytes', lines: dump, sent, size, isCut };
   }
   const json = indentJson(text);
-  const lines = (json ?? text).split('\n').map((line) => line.replace(unseen, (one) => (one === '\t' ? one : escapeBytes(encodeUtf8(one)))));
-  return { kind: json === null ? 'text' : 'JSON', lines };
-}
-
-// The lines that were removed and added, by the longest common subsequence. Where that costs too much, the changed middle is replaced.
-/** @type {(before: string[], after: string[]) => [sign: '-' | '+', line: string][]} */
-function differences(before, after) {
-  let [start, end] = [0, 0];
-  const shorter = Math.min(before.length, after.length);
-  while (start < shorter && before[start] === after[start]) start++;
-  while (end < shorter - start && before.at(-1 - end) === after.at(-1 - end)) end++;
-  const [old, now] = [before.slice(start, before.length - end), after.slice(start, after.length - end)];
-  const isSmall = old.length * now.length <= diffCellsMax;
-  const common = isSmall ? Array.from({ length: old.length + 1 }, () => new Uint16Array(now.length + 1)) : [];
-  for (let row = isSmall ? old.length - 1 : -1; row >= 0; row--) {
-    for (let column = now.length - 1; column >= 0; column--) {
-      common[row][column] = old[row] === now[column]
-        ? common[row + 1][column + 1] + 1
-        : Math.max(common[row + 1][column], common[row][column + 1]);
-    }
-  }
-
-  /** @type {['-' | '+', string][]} */
-  const changes = [];
-  for (let [row, column] = [0, 0]; row < old.length || column < now.length;) {
-    if (isSmall && old[row] === now[column]) [row, column] = [row + 1, column + 1];
-    else if (column === now.length || (row < old.length && (!isSmall || common[row + 1][column] >= common[row][column + 1]))) changes.push(['-', old[row++]]);
-    else changes.push(['+', now[column++]]);
-  }
-  return changes;
+  const lines = (json ?? text).split('\n').map((line) => line.split('\t').map(escapeUnseen).join('\t'));
+  return { kind: json === null ? 'text' : 'JSON', lines, sent, size, isCut };
 }

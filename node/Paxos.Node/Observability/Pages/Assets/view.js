@@ -62,15 +62,33 @@ function table(titles, rows) {
 /** @type {WeakMap<Element, string>} */
 const drawnFrom = new WeakMap();
 
-// A part is replaced only when it would look different, so that it keeps the reader's selection. The focus stays at its link.
+// A part is replaced only when it would look different, so that it keeps the reader's selection. The focus stays at its link, and
+// what the reader has opened stays open.
 /** @type {(id: string, ...children: Child[]) => void} */
 function draw(id, ...children) {
   const [part, next] = [byId(id), build('div', '', ...children)];
   if (drawnFrom.get(part) === next.outerHTML) return;
   drawnFrom.set(part, next.outerHTML);
   const focused = part.contains(document.activeElement) ? document.activeElement?.textContent : null;
+  const before = [...part.querySelectorAll('details')];
+  for (const one of next.querySelectorAll('details')) one.open = before.find(({ id }) => id === one.id)?.open ?? one.open;
   part.replaceChildren(...next.childNodes);
   if (focused) [...part.querySelectorAll('a')].find((one) => one.textContent === focused)?.focus({ preventScroll: true });
+}
+
+/** @type {Map<string, string>} */
+const subjects = new Map();
+
+// When the reader has chosen another subject for a part, its beginning must be in view.
+/** @type {(id: string, subject: string) => void} */
+function showAnew(id, subject) {
+  const isNew = (subjects.get(id) ?? subject) !== subject && !(document.activeElement instanceof HTMLInputElement);
+  subjects.set(id, subject);
+  if (!isNew) return;
+  const [part, covered] = [byId(id), byId('summary').getBoundingClientRect().bottom];
+  const { top } = part.getBoundingClientRect();
+  part.scrollTop = 0;
+  if (top < covered || top > 0.8 * innerHeight) scrollBy(0, top - covered - 16);
 }
 
 /** A request that the node refused, with the code of gRPC. */
