@@ -30,6 +30,9 @@ public sealed record ServingContext(
     /// </summary>
     public Func<Member, TimeSpan?>? ReadLearnerRoundTrip { get; init; }
 
+    /// <summary>Null if nobody looks.</summary>
+    public IWriteObserver? WriteObserver { get; init; }
+
     /// <summary>The same object for all roles of the process.</summary>
     public LocalStore LocalStore { get; init; } = new();
 }

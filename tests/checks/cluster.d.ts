@@ -1,9 +1,6 @@
 // Types of the cluster's page. Answers are the messages of usage.proto and activity.proto as JSON: bytes in base64, long integers as text,
 // and no field that has its default value.
 
-/** False stands for nothing. */
-type Child = Node | string | false;
-
 /** Asks for what a tab shows, and returns what draws it. */
 type Part = (isNew: boolean) => Promise<() => void>;
 

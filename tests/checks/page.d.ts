@@ -10,6 +10,28 @@ type Status = Omit<Everything, RoleName | 'leader' | 'tls'> & { leader: string |
 
 type Tone = 'good' | 'warn' | 'bad' | 'quiet' | 'accent';
 
+/** False stands for nothing. */
+type Child = Node | string | false;
+
+/** As in activity.proto. */
+interface SeenWrite {
+  id?: string;
+  kind: string;
+  steps: WriteStep[];
+}
+
+interface WriteStep {
+  role: RoleName;
+  time: string;
+  milliseconds?: number;
+  slot?: string;
+  ballot?: string;
+  voters?: string[];
+  revision?: string;
+  refusal?: string;
+  failure?: string;
+}
+
 /** One term with its value in a list, and a note below the value. */
 interface Term {
   term: string;

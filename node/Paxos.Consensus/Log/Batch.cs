@@ -151,7 +151,7 @@ public sealed class Batch : IEquatable<Batch>
         _ => throw new System.Diagnostics.UnreachableException($"No encoding for {command.GetType().Name}."),
     };
 
-    private static Command ReadCommand(ref ByteReader reader)
+    internal static Command ReadCommand(ref ByteReader reader)
     {
         var kind = (CommandKind)reader.Byte();
         return kind switch

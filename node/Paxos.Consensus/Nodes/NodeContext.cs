@@ -32,6 +32,9 @@ public record NodeContext(
     /// </summary>
     public Func<CommitDate>? ReadDate { get; init; }
 
+    /// <summary>Null if nobody looks.</summary>
+    public ISlotObserver? SlotObserver { get; init; }
+
     /// <summary>The connections to other processes.</summary>
     public ILinkStatus Links { get; init; } = UnmeasuredLinks.Instance;
 

@@ -72,6 +72,7 @@ internal sealed class Phase2(
             InFlightBytes += batch.Bytes.Length;
             var transferIntervals = Math.Min(InFlightBytes / BytesPerResendInterval, TransferIntervalsMax);
             inFlight.Set(slot, new InFlightSlot(batch, node.Now, transferIntervals));
+            node.Context.SlotObserver?.OnProposed(ballot, slot, batch);
             slot = slot.Next;
         }
 
@@ -137,6 +138,7 @@ internal sealed class Phase2(
         chosenHash = chosenHash.With(slot, entry.Batch);
         inFlight.Remove(slot);
         InFlightBytes -= entry.Batch.Bytes.Length;
+        node.Context.SlotObserver?.OnChosen(ballot, slot, configuration, entry.Votes);
         return entry.Batch;
     }
 

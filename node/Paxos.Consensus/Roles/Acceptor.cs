@@ -338,6 +338,7 @@ public sealed class Acceptor : BaseNode
         RaisePromise(ballot);
         votes.Set(new Vote(slot, ballot, batch, IsChosen: false));
         Persist(new VoteRecord(ballot, slot, batch, ChosenTo));
+        Context.SlotObserver?.OnVoted(ballot, slot, batch);
     }
 
     // Confirms the leader for heartbeats and reads, without a disk write. The ballot was checked against a promise that may not be durable

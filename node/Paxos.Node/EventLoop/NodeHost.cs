@@ -1,4 +1,5 @@
 using Paxos.Consensus.Gossip;
+using Paxos.Node.Telemetry.Writes;
 using Paxos.Primitives;
 using Paxos.Primitives.Timing;
 using Paxos.Serving.Roles;
@@ -25,7 +26,8 @@ internal sealed class NodeHost(
     IEnumerable<IRoleEventObserver> eventObservers,
     TimeSpan heartbeat,
     TimeProvider timeProvider,
-    StepTimer? timer = null)
+    StepTimer? timer = null,
+    WriteRecorder? writes = null)
 {
     /// <summary>The maximum number of messages per run: a few milliseconds of work, so that effects and ticks are not delayed.</summary>
     public const int MessagesPerRunMax = 1_024;
@@ -88,6 +90,7 @@ internal sealed class NodeHost(
     /// <summary>One run of the loop, by its owner.</summary>
     public void RunOnce()
     {
+        writes?.BeginRun();
         messages.Clear();
         inbox.Take(messages, MessagesPerRunMax);
         foreach (var envelope in messages)

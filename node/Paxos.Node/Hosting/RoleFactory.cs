@@ -16,6 +16,7 @@ using Paxos.Node.Settings;
 using Paxos.Node.Telemetry.Health;
 using Paxos.Node.Telemetry.Logging;
 using Paxos.Node.Telemetry.Metering;
+using Paxos.Node.Telemetry.Writes;
 using Paxos.Primitives;
 using Paxos.Serving;
 using Paxos.Serving.Roles;
@@ -31,6 +32,7 @@ internal sealed class RoleFactory
     private readonly StartReading startReading;
     private readonly Membership membership;
     private readonly NodeMeters meters;
+    private readonly WriteRecorder? writes;
     private readonly LocalRoles localRoles = new();
     private readonly LocalStore localStore = new();
 
@@ -47,11 +49,13 @@ internal sealed class RoleFactory
         NodeMeters meters,
         TimeProvider timeProvider,
         LogThrottle throttle,
-        ILogger<DiskStallMonitor> diskLogger)
+        ILogger<DiskStallMonitor> diskLogger,
+        WriteRecorder? writes = null)
     {
         this.options = options;
         this.startReading = startReading;
         this.meters = meters;
+        this.writes = writes;
         this.timeProvider = timeProvider;
         createStallMonitor = folder => new DiskStallMonitor(folder, timeProvider, throttle, diskLogger);
         membership = new Membership(
@@ -195,6 +199,8 @@ internal sealed class RoleFactory
             LocalRoles = localRoles,
             LocalStore = localStore,
             Links = Links,
+            SlotObserver = writes,
+            WriteObserver = writes,
             ValueFiles = valueFolder,
             ReadDate = meters.Clock.ReadDate,
             ReadLearnerRoundTrip = member => LearnerRoundTrip.Find(member, meters),

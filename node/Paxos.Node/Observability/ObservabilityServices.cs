@@ -29,6 +29,7 @@ internal static class ObservabilityServices
         });
         services.AddSingleton<PageGuard>();
         services.AddSingleton<OwnReports>();
+        services.AddSingleton<OwnWrites>();
         services.AddSingleton<ReportsService>();
         services.AddSingleton<ActivityService>();
         return services;

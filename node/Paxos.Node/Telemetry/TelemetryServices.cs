@@ -2,6 +2,7 @@ using Paxos.Node.Settings;
 using Paxos.Node.Telemetry.Events;
 using Paxos.Node.Telemetry.Logging;
 using Paxos.Node.Telemetry.Metering;
+using Paxos.Node.Telemetry.Writes;
 
 namespace Paxos.Node.Telemetry;
 
@@ -17,6 +18,7 @@ internal static class TelemetryServices
         services.AddSingleton<AuditLog>();
         services.AddSingleton<SlowCallLog>();
         services.AddSingleton<NodeMeters>();
+        services.AddSingleton<WriteRecorder>();
         services.AddSingleton<EventCounters>();
         services.AddSingleton(new EventHistory(options.Name, TimeProvider.System));
         services.AddSingleton<EventLog>();

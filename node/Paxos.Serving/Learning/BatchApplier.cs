@@ -155,6 +155,7 @@ internal sealed class BatchApplier(
 
         node.Persist(new ChosenRecord(slot, batch));
         batchStartedAt = node.Now;
+        node.Context.WriteObserver?.OnApplying(slot, batch);
         return Run(slot, batch);
     }
 

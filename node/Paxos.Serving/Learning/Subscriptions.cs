@@ -69,6 +69,7 @@ internal sealed class Subscriptions(ServingNode node, AppliedState state) : IRes
     /// <summary>Sends a command's result to the client node that waits for it, if that subscribed here.</summary>
     public void OnResponse(CommandResponse response)
     {
+        node.Context.WriteObserver?.OnApplied(response.Key, response.Result);
         if (clientsBySession.TryGetValue(response.Key.Session, out var subscriber))
         {
             var isReported = response.Visits >= WorkLimits.LightVisits && ReadsVisits(subscriber.Client);

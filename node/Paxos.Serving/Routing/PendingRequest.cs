@@ -24,6 +24,9 @@ internal sealed class PendingRequest(ClientRequest request, Instant deadline)
     /// <summary>The sequence number that its <see cref="ResendTimer"/> assigned to a write or a read.</summary>
     public ulong Number { get; init; }
 
+    /// <summary>The number by which an <see cref="IWriteObserver"/> knows a write.</summary>
+    public long Observed { get; init; }
+
     /// <summary>When it is to be sent again.</summary>
     public Instant SendAt { get; set; }
 

@@ -33,7 +33,8 @@ internal sealed class SessionWrites(ServingNode node, ClientRoutes routes, Clien
         Count++;
         Bytes += request.Operation.Length;
         sessions.WantsUrgent |= request.IsUrgent;
-        QueueOf(request).Enqueue(new PendingRequest(request, deadline) { Number = timer.NextNumber() });
+        var observed = node.Context.WriteObserver?.OnReceived(request.Operation) ?? 0;
+        QueueOf(request).Enqueue(new PendingRequest(request, deadline) { Number = timer.NextNumber(), Observed = observed });
     }
 
     /// <summary>Switches to another leader and resends all pending writes. An empty name pauses sending.</summary>
@@ -121,6 +122,7 @@ internal sealed class SessionWrites(ServingNode node, ClientRoutes routes, Clien
                         Bytes -= write.Request.Operation.Length;
                         timer.OnResponse(write);
                         routes.Complete(write.Request, response.Result, visits: response.Visits);
+                        node.Context.WriteObserver?.OnAnswered(write.Observed, ClientResponseKind.Done, response.Result);
                     }
 
                     break;
@@ -168,7 +170,9 @@ internal sealed class SessionWrites(ServingNode node, ClientRoutes routes, Clien
         while (writes.Count > 0 && sessions.FindOpen(toUrgentSessions) is { } session)
         {
             var write = writes.Dequeue();
-            QueueForSend(session, session.Add(write), write);
+            var sequence = session.Add(write);
+            node.Context.WriteObserver?.OnNumbered(write.Observed, new CommandKey(session.Id, sequence));
+            QueueForSend(session, sequence, write);
         }
     }
 
@@ -290,5 +294,6 @@ internal sealed class SessionWrites(ServingNode node, ClientRoutes routes, Clien
         Count--;
         Bytes -= write.Request.Operation.Length;
         routes.Fail(write.Request, kind, reason);
+        node.Context.WriteObserver?.OnAnswered(write.Observed, kind, result: default);
     }
 }

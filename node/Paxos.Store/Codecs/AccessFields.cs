@@ -22,6 +22,15 @@ public static class AccessFields
         EndsAt = reader.SignedVarint(),
     };
 
+    public static void SkipCaller(this ref ByteReader reader)
+    {
+        reader.Byte();
+        reader.Bytes();
+        reader.SignedVarint();
+        reader.SignedVarint();
+        reader.SignedVarint();
+    }
+
     public static ByteWriter AccessState(this ByteWriter writer, AccessState state) =>
         writer.SignedVarint(state.Revision).SignedVarint(state.KeyRevision).Bytes(state.TokenKey.Span);
 

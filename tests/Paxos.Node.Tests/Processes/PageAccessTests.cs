@@ -26,7 +26,7 @@ public sealed class PageAccessTests : IAsyncLifetime, IDisposable
         ["/", "/api/overview", "/api/status", "/debug/vars", "/nodes/default", "/nodes/default/status.json", "/status.json"];
 
     private static readonly string[] Streams = ["/logs/stream", "/nodes/default/logs/stream"];
-    private static readonly string[] Logs = [.. Streams, "/api/log", "/logs", "/view-logs"];
+    private static readonly string[] Logs = [.. Streams, "/api/log", "/api/writes", "/logs", "/nodes/default/api/writes", "/view-logs"];
 
     private readonly ScratchFolder folder = new();
     private readonly HttpClient http = new(new SocketsHttpHandler { UseProxy = false, AllowAutoRedirect = false });
@@ -220,7 +220,7 @@ public sealed class PageAccessTests : IAsyncLifetime, IDisposable
     {
         using var request = new HttpRequestMessage(HttpMethod.Get, url + path);
         request.Headers.TryAddWithoutValidation("Authorization", authorization);
-        if (path.StartsWith("/api/", StringComparison.Ordinal) && !Status.Contains(path))
+        if (path.StartsWith("/api/", StringComparison.Ordinal) && !Status.Contains(path) && path != "/api/writes")
         {
             request.Method = HttpMethod.Post;
             request.Headers.Add(SiteGuard.PageHeader, "1");

@@ -41,6 +41,7 @@ internal sealed class PeerAccess(NodeOptions options, AuditLog audit, MemberAdmi
         ["/paxos.v1.Reports/GetReport"] = NodeRoles,
         ["/paxos.v1.Reports/GetNodeStatus"] = NodeRoles,
         ["/paxos.v1.Reports/GetNodeLog"] = NodeRoles,
+        ["/paxos.v1.Reports/GetNodeWrites"] = NodeRoles,
         ["/paxos.v1.Reports/GetNodeTop"] = ["client"],
         ["/paxos.v1.Reports/AskStore"] = NodeRoles,
     };

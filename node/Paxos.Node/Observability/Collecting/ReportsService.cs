@@ -8,7 +8,8 @@ namespace Paxos.Node.Observability.Collecting;
 
 /// <summary>The gRPC service Reports (activity.proto), by which other nodes fetch this node's reports on the peer port.</summary>
 /// <param name="queries">Null unless this is a client node.</param>
-internal sealed class ReportsService(INodeStatusSource status, OwnReports own, TrafficMeter traffic, PageQueries? queries = null)
+internal sealed class ReportsService(
+    INodeStatusSource status, OwnReports own, OwnWrites writes, TrafficMeter traffic, PageQueries? queries = null)
     : Reports.ReportsBase
 {
     public override Task<NodeActivity> GetReport(GetReportRequest request, ServerCallContext context) =>
@@ -18,6 +19,9 @@ internal sealed class ReportsService(INodeStatusSource status, OwnReports own, T
         Task.FromResult(new JsonText { Json = status.Current.ToJson() });
 
     public override Task<ClusterLog> GetNodeLog(GetLogRequest request, ServerCallContext context) => Task.FromResult(own.ReadLog(request));
+
+    public override Task<NodeWrites> GetNodeWrites(GetWritesRequest request, ServerCallContext context) =>
+        writes.ReadAsync(request, context.CancellationToken);
 
     public override Task<Top> GetNodeTop(GetTopRequest request, ServerCallContext context) => Task.FromResult(traffic.ReadTop());
 

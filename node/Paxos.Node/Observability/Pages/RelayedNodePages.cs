@@ -10,9 +10,15 @@ namespace Paxos.Node.Observability.Pages;
 
 /// <summary>
 /// Proxies any member's status page at <c>/nodes/NAME/</c>, for a browser that reaches only this node. Audit lines are omitted.
+/// It also serves the last writes for this node's own page.
 /// </summary>
 internal sealed class RelayedNodePages(
-    INodeStatusSource status, ActivityService activity, MemberCalls members, IHostApplicationLifetime lifetime, TimeProvider timeProvider)
+    INodeStatusSource status,
+    ActivityService activity,
+    OwnWrites ownWrites,
+    MemberCalls members,
+    IHostApplicationLifetime lifetime,
+    TimeProvider timeProvider)
 {
     private const int StreamsMax = 16;
 
@@ -25,6 +31,8 @@ internal sealed class RelayedNodePages(
         Map("/nodes/{name}", WritePageAsync);
         Map("/nodes/{name}/status.json", WriteStatusAsync);
         Map("/nodes/{name}/logs/stream", WriteLogAsync);
+        Map("/nodes/{name}/api/writes", WriteWritesAsync);
+        Map("/api/writes", WriteWritesAsync);
 
         void Map(string path, Func<HttpContext, string, Task> write) =>
             group.Map(path, http => WebEndpoints.RespondAsync(http, _ => RespondAsync(http, write)));
@@ -56,10 +64,11 @@ internal sealed class RelayedNodePages(
 
     private async Task RespondAsync(HttpContext http, Func<HttpContext, string, Task> write)
     {
-        var names = status.Current.Members.Select(member => member.Name).ToList();
+        var current = status.Current;
+        var names = current.Members.Select(member => member.Name).ToList();
         try
         {
-            await write(http, http.Request.RouteValues["name"] is string name && names.Contains(name)
+            await write(http, (http.Request.RouteValues["name"] ?? current.Name) is string name && names.Contains(name)
                 ? name
                 : throw new RpcException(
                     new Status(StatusCode.NotFound, $"There is no such node. The known nodes are {string.Join(", ", names)}.")));
@@ -80,6 +89,15 @@ internal sealed class RelayedNodePages(
         await WebEndpoints.WriteAsync(http, "application/json", name == status.Current.Name
             ? status.Current.ToJson()
             : (await members.CallAsync(name, (node, it) => node.GetNodeStatusAsync(new(), it), options)).Json);
+    }
+
+    private async Task WriteWritesAsync(HttpContext http, string name)
+    {
+        var request = new GetWritesRequest { Followed = http.Request.Query["followed"].ToString() };
+        var writes = name == status.Current.Name
+            ? await ownWrites.ReadAsync(request, http.RequestAborted)
+            : await members.CallAsync(name, (node, it) => node.GetNodeWritesAsync(request, it), members.OptionsFor(name));
+        await WebEndpoints.WriteAsync(http, "application/json", JsonMessages.Format(writes));
     }
 
     // The web UI drops the lines that it has already, so a stream always begins with the whole log.

@@ -31,7 +31,7 @@ internal static class RouteRules
         (RouteRule.Anybody, "/metrics /{**path}"),
         (RouteRule.ByStore, "/api/login /api/logout /api/keys /api/versions /api/leases /api/usage /api/top /api/quotas"),
         (RouteRule.User, "/ /status.json /debug/vars /api/status /api/overview /nodes/{name} /nodes/{name}/status.json"),
-        (RouteRule.Root, "/view-logs /api/log /nodes/{name}/logs/stream"),
+        (RouteRule.Root, "/view-logs /api/log /api/writes /nodes/{name}/logs/stream /nodes/{name}/api/writes"),
         (RouteRule.Audit, "/logs /logs/stream"),
     ];
 

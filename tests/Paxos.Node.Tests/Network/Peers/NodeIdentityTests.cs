@@ -26,7 +26,7 @@ public sealed class NodeIdentityTests(TlsNodes nodes) : IClassFixture<TlsNodes>
     private const string Changes = "GetAcceptors ChangeAcceptors SetExpectedMembers";
     private const string Reads = "Export Inspect GetArchive BackUp";
     private const string Saves = "Export Upload Inspect Save GetArchive BackUp";
-    private const string OfNodes = "GetReport GetNodeStatus GetNodeLog";
+    private const string OfNodes = "GetReport GetNodeStatus GetNodeLog GetNodeWrites";
 
     private static readonly ServiceDescriptor[] PeerServices =
     [

@@ -57,6 +57,7 @@ internal sealed class WebHost : IAsyncDisposable
         var logs = new LogRing(ringOptions ?? new LogRingOptions(), timeProvider ?? TimeProvider.System);
         var events = new EventCounters();
         WebEndpoints.Map(application, source, logs, events, webOptions ?? new NodeWebOptions());
+        application.Map("/api/writes", http => WebEndpoints.WriteAsync(http, "application/json", "{}"));
         await application.StartAsync();
         return new WebHost(application, source, logs, events);
     }

@@ -19,6 +19,34 @@ function create(name, className, text) {
   return element;
 }
 
+// Texts among the children become text nodes, never markup.
+/** @type {<Name extends keyof HTMLElementTagNameMap>(name: Name, className: string, ...children: Child[]) => HTMLElementTagNameMap[Name]} */
+function build(name, className, ...children) {
+  const element = create(name, className);
+  element.append(...children.filter((child) => child !== false));
+  return element;
+}
+
+/** @type {(href: string, className: string, ...children: Child[]) => HTMLAnchorElement} */
+const link = (href, className, ...children) => Object.assign(build('a', className, ...children), { href });
+
+/** @type {WeakMap<Element, string>} */
+const drawnFrom = new WeakMap();
+
+// A part is replaced only when it would look different, so that it keeps the reader's selection. The focus stays at its link, and
+// what the reader has opened stays open.
+/** @type {(id: string, ...children: Child[]) => void} */
+function draw(id, ...children) {
+  const [part, next] = [byId(id), build('div', '', ...children)];
+  if (drawnFrom.get(part) === next.outerHTML) return;
+  drawnFrom.set(part, next.outerHTML);
+  const focused = part.contains(document.activeElement) ? document.activeElement?.textContent : null;
+  const before = [...part.querySelectorAll('details')];
+  for (const one of next.querySelectorAll('details')) one.open = before.find(({ id }) => id === one.id)?.open ?? one.open;
+  part.replaceChildren(...next.childNodes);
+  if (focused) [...part.querySelectorAll('a')].find((one) => one.textContent === focused)?.focus({ preventScroll: true });
+}
+
 // An element whose text stays the same is not written: it keeps the reader's selection and costs no layout.
 /** @type {(element: Element, text: string) => void} */
 function setText(element, text) {

@@ -1,8 +1,5 @@
 // The health summary, the path of a write, and the table of nodes: all from this node's status.
 
-/** @type {RoleName[]} */
-const wayOfWrite = ['client', 'proposer', 'acceptor', 'learner'];
-
 /** @type {Tone[]} */
 const worstFirst = ['bad', 'warn', 'quiet', 'good'];
 

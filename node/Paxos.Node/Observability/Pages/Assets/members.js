@@ -15,10 +15,13 @@ function createMember(member) {
   return group;
 }
 
-// Null where the address makes no URL.
+/** @type {(name: string) => string} */
+const relayedPage = (name) => besidePage(`${isRelayed ? '..' : 'nodes'}/${encodeURIComponent(name)}/`).href;
+
+// Null where the address makes no URL. Below a proxy's path, the members' own addresses are out of reach.
 /** @type {(member: Member) => string | null} */
 function pageOf(member) {
-  if (isRelayed) return besidePage(`../${encodeURIComponent(member.name)}/`).href;
+  if (location.pathname !== '/view-logs') return relayedPage(member.name);
   if (!member.webAddress) return null;
   try {
     return new URL(`${location.protocol}//${member.webAddress}/view-logs`).href;

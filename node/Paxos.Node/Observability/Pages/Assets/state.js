@@ -214,6 +214,8 @@ function renderSections(status) {
   });
 }
 
+/** @type {Status | null} */
+let lastStatus = null;
 let lastContact = 0;
 let lost = false;
 
@@ -252,6 +254,7 @@ async function pollStatus() {
   renderTiles(status);
   renderMembers(status);
   renderSections(status);
+  lastStatus = status;
 }
 
 byId('details').addEventListener('click', () => {
@@ -266,7 +269,7 @@ const heights = new ResizeObserver((changes) => changes.forEach((change) => {
 }));
 document.querySelectorAll('[data-height]').forEach((element) => heights.observe(element));
 
-// Below another node's page only the status and the log are relayed.
+// Below another node's page only the status, the writes and the log are relayed.
 if (isRelayed) byId('cluster').setAttribute('href', '../../');
 byId('footer').hidden = isRelayed;
 

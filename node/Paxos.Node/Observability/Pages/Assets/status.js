@@ -2,6 +2,9 @@
 
 const statusTimeoutMs = 3000;
 
+/** @type {RoleName[]} */
+const wayOfWrite = ['client', 'proposer', 'acceptor', 'learner'];
+
 /** @type {Record<string, Tone>} */
 const conditionTones = {
   Ready: 'good', Blank: 'bad', Quarantined: 'bad', NoSpace: 'bad', DiskStalled: 'bad', NameConflict: 'bad', Diverged: 'bad',

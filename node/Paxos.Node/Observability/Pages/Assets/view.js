@@ -19,17 +19,6 @@ function addressWith(changes) {
   return `#${next}`;
 }
 
-// Texts among the children become text nodes, never markup.
-/** @type {<Name extends keyof HTMLElementTagNameMap>(name: Name, className: string, ...children: Child[]) => HTMLElementTagNameMap[Name]} */
-function build(name, className, ...children) {
-  const element = create(name, className);
-  element.append(...children.filter((child) => child !== false));
-  return element;
-}
-
-/** @type {(href: string, className: string, ...children: Child[]) => HTMLAnchorElement} */
-const link = (href, className, ...children) => Object.assign(build('a', className, ...children), { href });
-
 /** @type {<Toned extends HTMLElement>(tone: Tone | undefined, element: Toned) => Toned} */
 function toned(tone, element) {
   setTone(element, tone);
@@ -57,23 +46,6 @@ function table(titles, rows) {
   const head = columns.map(([title, className]) => Object.assign(create('th', className, title), { scope: 'col' }));
   const body = rows.map((cells) => build('tr', '', ...cells.map((cell, index) => build('td', columns[index][1] ?? '', cell))));
   return build('table', '', build('thead', '', build('tr', '', ...head)), build('tbody', '', ...body));
-}
-
-/** @type {WeakMap<Element, string>} */
-const drawnFrom = new WeakMap();
-
-// A part is replaced only when it would look different, so that it keeps the reader's selection. The focus stays at its link, and
-// what the reader has opened stays open.
-/** @type {(id: string, ...children: Child[]) => void} */
-function draw(id, ...children) {
-  const [part, next] = [byId(id), build('div', '', ...children)];
-  if (drawnFrom.get(part) === next.outerHTML) return;
-  drawnFrom.set(part, next.outerHTML);
-  const focused = part.contains(document.activeElement) ? document.activeElement?.textContent : null;
-  const before = [...part.querySelectorAll('details')];
-  for (const one of next.querySelectorAll('details')) one.open = before.find(({ id }) => id === one.id)?.open ?? one.open;
-  part.replaceChildren(...next.childNodes);
-  if (focused) [...part.querySelectorAll('a')].find((one) => one.textContent === focused)?.focus({ preventScroll: true });
 }
 
 /** @type {Map<string, string>} */
