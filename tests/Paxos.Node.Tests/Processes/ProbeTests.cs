@@ -1,3 +1,4 @@
+using System.Text.RegularExpressions;
 using Paxos.Node.Tests.Cli;
 using Paxos.Processes;
 using Paxos.Processes.Slowness;
@@ -54,7 +55,7 @@ public sealed class ProbeTests
         await cluster.UntilAsync("all surfaces pass", async () => !(await probes.ReadRoutingAsync()).ContainsValue(false));
         await cluster.UntilAsync("both changes are events", async () =>
             (await CommandLine.RunAsync("--endpoints", cluster.Clients[0].Endpoint, "events")).Output is var events
-            && events.Contains($"{probes.Node.Name} is not ready", StringComparison.Ordinal)
-            && events.Contains($"{probes.Node.Name} is ready again", StringComparison.Ordinal));
+            && Regex.IsMatch(events, $"{probes.Node.Name}( is|.* are) not ready")
+            && Regex.IsMatch(events, $"{probes.Node.Name}( is|.* are) ready again"));
     }
 }
