@@ -42,6 +42,7 @@ public static class Planner
         CertificateRule.Apply(view, plan);
         AccessRule.HoldWorkloads(view, plan);
         RecoveryRule.Apply(view, plan);
+        JoinerHostRule.HoldWorkloads(view, plan);
         ObjectRule.Apply(view, plan);
         ExposureRule.Apply(view, plan);
         LeftoverRule.Apply(view, plan);

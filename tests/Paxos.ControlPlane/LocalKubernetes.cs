@@ -57,6 +57,10 @@ internal sealed class LocalKubernetes : IAsyncDisposable
     /// <summary>Starts only the API server and its store.</summary>
     public static Task<LocalKubernetes> StartWithoutControllersAsync() => StartAsync(made => made.StartServerAsync(made.StartStore()));
 
+    /// <summary>The same with a feature gate that later versions switch on.</summary>
+    public static Task<LocalKubernetes> StartWithFeatureAsync(string gate) =>
+        StartAsync(made => made.StartServerAsync(made.StartStore(), $"{gate}=true"));
+
     /// <summary>Starts only the API server, on a store that runs already.</summary>
     /// <param name="clients">The store's URLs, separated by commas.</param>
     public static Task<LocalKubernetes> StartOnAsync(string clients) => StartAsync(made => made.StartServerAsync(clients));
@@ -129,7 +133,7 @@ internal sealed class LocalKubernetes : IAsyncDisposable
         return clients;
     }
 
-    private async Task StartServerAsync(string clients)
+    private async Task StartServerAsync(string clients, string gates = "")
     {
         var server = ProgramFinder.Find("kube-apiserver");
         servers.Start(
@@ -140,7 +144,7 @@ internal sealed class LocalKubernetes : IAsyncDisposable
             $"--client-ca-file={Credentials.CertificateFile}",
             $"--token-auth-file={Credentials.TokensFile}", "--authorization-mode=RBAC", "--service-account-issuer=control-plane",
             $"--service-account-key-file={Credentials.KeyFile}", $"--service-account-signing-key-file={Credentials.KeyFile}",
-            "--enable-admission-plugins=PodNodeSelector,OwnerReferencesPermissionEnforcement");
+            "--enable-admission-plugins=PodNodeSelector,OwnerReferencesPermissionEnforcement", $"--feature-gates={gates}");
         await UntilAsync("the API server is ready", () => AnswersAsync("/readyz"));
     }
 

@@ -175,8 +175,8 @@ public enum PullPolicy
 
 public sealed record PlacementSpec
 {
-    [Field("Anti-affinity between acceptors: Preferred uses different hosts if possible; Required leaves a pod Pending rather than share a "
-        + "host.")]
+    [Field("Anti-affinity between acceptors: Preferred shares a host if there is no other, or if no other has room within three "
+        + "minutes; Required leaves a pod Pending rather than share a host.")]
     public Spread AcceptorSpread { get; init; } = Spread.Preferred;
 
     [Field(

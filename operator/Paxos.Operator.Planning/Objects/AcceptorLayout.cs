@@ -38,6 +38,9 @@ internal sealed record AcceptorLayout
     /// <summary>The member that moves only for another storage class; null if none does.</summary>
     internal ClassMove? ClassMove { get; init; }
 
+    /// <summary>The StatefulSets whose pods are about to get their first hosts. See <see cref="Observing.FirstPlacement"/>.</summary>
+    internal IReadOnlyList<string> Unplaced { get; init; } = [];
+
     /// <summary>The recovery from which the cluster has started; null if there was none.</summary>
     internal RecoveryRecord? Recovery { get; init; }
 

@@ -71,12 +71,23 @@ internal static class NetworkPolicies
     // The callers of a published Service arrive with the addresses of hosts or of a balancer, which the resource does not know.
     private static IList<V1NetworkPolicyPeer>? ApplicationsOf(PaxosCluster cluster) => cluster.Spec switch
     {
-        { NetworkPolicy.ClientsFrom: { } peers } =>
-            KubernetesJson.Deserialize<V1NetworkPolicyIngressRule>($$"""{"from": {{peers}} }""").FromProperty,
+        { NetworkPolicy.ClientsFrom: { } peers } => ReadPeers($$"""{"from": {{peers}} }"""),
         { Clients.Service.Type: ServiceType.NodePort or ServiceType.LoadBalancer } => null,
         _ when HasEarlierDefaults(cluster) => null,
         _ => [new() { NamespaceSelector = LabelSelectorFor(NamespaceLabel, TeamUsers.HomeOf(cluster)) }],
     };
+
+    private static IList<V1NetworkPolicyPeer> ReadPeers(string rule)
+    {
+        var peers = KubernetesJson.Deserialize<V1NetworkPolicyIngressRule>(rule).FromProperty;
+        foreach (var block in peers.Select(peer => peer.IpBlock).OfType<V1IPBlock>())
+        {
+            block.Cidr = AddressRanges.Normalize(block.Cidr);
+            block.Except = block.Except?.Select(AddressRanges.Normalize).ToList();
+        }
+
+        return peers;
+    }
 
     // With the consent in the selector, withdrawing it takes effect without the operator.
     private static V1NetworkPolicyPeer Team(PaxosCluster cluster, string team)

@@ -57,7 +57,13 @@ internal static class NodePod
 
         if (identity is { IsAcceptor: true, Host: null } && layout.PredecessorOf(identity.Number) is { } predecessor)
         {
-            PodPlacement.PlaceSuccessor(cluster, template.Spec.Affinity, layout.ClassMove?.Number == predecessor ? layout.ClassMove : null);
+            PodPlacement.PlaceSuccessor(cluster, template.Spec, layout.ClassMove?.Number == predecessor ? layout.ClassMove : null);
+        }
+
+        if (layout.Unplaced.Contains(identity.Workload))
+        {
+            template.Metadata.Annotations[ObjectMetadata.FirstPlacementAnnotation] = "true";
+            PodPlacement.RequireSpread(template.Spec, PodPlacement.SpreadOverHosts(cluster, identity.Role));
         }
 
         layout.Recovery?.AddTo(template.Metadata);

@@ -41,6 +41,9 @@ public static class ObjectMetadata
     /// <summary>The annotation of a pod with its seeds (the acceptors that it contacts first); absent for the initial acceptors.</summary>
     public const string SeedsAnnotation = $"{ClusterLabels.Prefix}seeds";
 
+    /// <summary>On a pod that must go to a host with the fewest of its role. See <see cref="Observing.FirstPlacement"/>.</summary>
+    internal const string FirstPlacementAnnotation = $"{ClusterLabels.Prefix}first-placement";
+
     /// <summary>On a claim that was added to a formed cluster: the class that was asked for, which a webhook may have changed.</summary>
     internal const string ClassAnnotation = $"{ClusterLabels.Prefix}storage-class";
 

@@ -11,6 +11,9 @@ internal static class PodPlacement
     private const string HostLabel = "kubernetes.io/hostname";
     private const string ZoneLabel = "topology.kubernetes.io/zone";
 
+    /// <summary>More hosts than Kubernetes supports. With fewer domains than its minDomains, a spread allows one pod in each.</summary>
+    private const int MoreThanAllHosts = 100_000;
+
     public static OrderedDictionary<string, string>? BuildSelector(PaxosCluster cluster, PodExtras extras) =>
         ClusterLabels.Merge(cluster.Spec.Placement.NodeSelector, extras.NodeSelector) is { Count: > 0 } selector ? selector : null;
 
@@ -29,13 +32,19 @@ internal static class PodPlacement
     /// Keeps a replacement acceptor off the hosts of all other acceptors. Kubernetes may not know yet that the old host is lost, and
     /// rebooting one of three hosts must not permanently put two acceptors on another.
     /// </summary>
+    /// <remarks>
+    /// A required anti-affinity would also keep the other acceptors off the successor's host, even one whose volume is there. And GKE
+    /// Autopilot refuses it below 500m of CPU. A spread constraint does neither.
+    /// </remarks>
     /// <param name="move">
     /// Not null if only the storage class changes. That needs no spare host: the successor stays near its predecessor, so that the
     /// acceptors end up spread as they were.
     /// </param>
-    public static void PlaceSuccessor(PaxosCluster cluster, V1Affinity affinity, ClassMove? move)
+    public static void PlaceSuccessor(PaxosCluster cluster, V1PodSpec pod, ClassMove? move)
     {
-        var apart = AcceptorAffinityTerm(cluster, HostLabel);
+        var affinity = pod.Affinity;
+        var apart = SpreadOverHosts(cluster, NodeNames.Acceptor);
+        apart.MinDomains = MoreThanAllHosts;
         if (move is not null)
         {
             var predecessor = AcceptorNumbers.NameOf(move.Number);
@@ -50,10 +59,20 @@ internal static class PodPlacement
 
         if (move?.HasOwnHost != false)
         {
-            affinity.PodAntiAffinity.RequiredDuringSchedulingIgnoredDuringExecution =
-                [.. affinity.PodAntiAffinity.RequiredDuringSchedulingIgnoredDuringExecution ?? [], apart];
+            RequireSpread(pod, apart);
         }
     }
+
+    /// <summary>Returns the constraint that a pod goes to a host with the fewest of its role. Tainted hosts do not count.</summary>
+    public static V1TopologySpreadConstraint SpreadOverHosts(PaxosCluster cluster, string role)
+    {
+        var constraint = SpreadEvenly(cluster, role, HostLabel, Spread.Required);
+        constraint.NodeTaintsPolicy = "Honor";
+        return constraint;
+    }
+
+    public static void RequireSpread(V1PodSpec pod, V1TopologySpreadConstraint constraint) =>
+        pod.TopologySpreadConstraints = [.. pod.TopologySpreadConstraints ?? [], constraint];
 
     /// <summary>Returns the spec's affinity, plus the node's host constraints and, for acceptors, pod anti-affinity.</summary>
     public static V1Affinity? BuildAffinity(PaxosCluster cluster, PodIdentity identity, PodExtras extras)
@@ -87,24 +106,24 @@ internal static class PodPlacement
         var constraints = new List<V1TopologySpreadConstraint>();
         if (!identity.IsAcceptor)
         {
-            constraints.Add(SpreadEvenly(cluster, identity, cluster.Spec.Placement.TopologyKey, Spread.Preferred));
+            constraints.Add(SpreadEvenly(cluster, identity.Role, cluster.Spec.Placement.TopologyKey, Spread.Preferred));
         }
 
         if (cluster.Spec.Placement.ZoneSpread is { } zoneSpread)
         {
-            constraints.Add(SpreadEvenly(cluster, identity, ZoneLabel, zoneSpread));
+            constraints.Add(SpreadEvenly(cluster, identity.Role, ZoneLabel, zoneSpread));
         }
 
         return constraints.Count == 0 ? null : constraints;
     }
 
     private static V1TopologySpreadConstraint SpreadEvenly(
-        PaxosCluster cluster, PodIdentity identity, string topologyKey, Spread spread) => new()
+        PaxosCluster cluster, string role, string topologyKey, Spread spread) => new()
         {
             MaxSkew = 1,
             TopologyKey = topologyKey,
             WhenUnsatisfiable = spread == Spread.Required ? "DoNotSchedule" : "ScheduleAnyway",
-            LabelSelector = new V1LabelSelector { MatchLabels = ObjectMetadata.Selector(cluster, identity.Role) },
+            LabelSelector = new V1LabelSelector { MatchLabels = ObjectMetadata.Selector(cluster, role) },
         };
 
     // A host has to match only one of the terms, so each of them must name the node's hosts.

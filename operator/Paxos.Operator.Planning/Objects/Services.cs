@@ -1,4 +1,5 @@
 using k8s.Models;
+using Paxos.Deployment;
 using Paxos.Deployment.Nodes;
 using Paxos.Deployment.Resource;
 
@@ -46,7 +47,9 @@ internal static class Services
             {
                 Type = service.Type.ToString(),
                 LoadBalancerClass = service.LoadBalancerClass,
-                LoadBalancerSourceRanges = service.LoadBalancerSourceRanges.Count == 0 ? null : [.. service.LoadBalancerSourceRanges],
+                LoadBalancerSourceRanges = service.LoadBalancerSourceRanges.Count == 0
+                    ? null
+                    : [.. service.LoadBalancerSourceRanges.Select(AddressRanges.Normalize)],
                 ExternalTrafficPolicy = service.ExternalTrafficPolicy?.ToString(),
                 TrafficDistribution = service.TrafficDistribution,
                 IpFamilyPolicy = cluster.Spec.Network.IpFamilyPolicy?.ToString(),

@@ -18,6 +18,8 @@ namespace Paxos.Operator.Planning.Observing;
 /// </remarks>
 public sealed class ClusterView
 {
+    private readonly IReadOnlyList<string> unplaced;
+
     public ClusterView(PaxosCluster cluster, ObservedState observed, DateTimeOffset now)
     {
         cluster = RecordedDefaults.Apply(cluster, observed);
@@ -42,6 +44,8 @@ public sealed class ClusterView
         var security = new PodSecurity(TlsStage, PodsCreateRoot, HasUsers: PodsCreateRoot || cluster.Security!.Record.Auth.Enabled);
         var forPods = cluster with { Status = status, Spec = ServiceExposure.Restrict(cluster, observed) };
         var layout = Membership.Layout with { FirstLearner = Learners.First };
+        layout = layout with { Unplaced = FirstPlacement.ListUnplaced(cluster, observed, layout, Learners.Replicas, now) };
+        unplaced = layout.Unplaced;
         Desired = DesiredObjects.Build(
             RecoveryPods.WithSource(forPods, Recovery), ClusterId, Learners.Replicas, layout, security, observed.OperatorNamespace);
         Nodes = BuildNodeViews();
@@ -218,6 +222,7 @@ public sealed class ClusterView
             Epoch = layout.Epoch,
             Now = Now,
             NeedsSeeds = pod is not null && !layout.AreEnough(AcceptorLayout.SeedsOf(pod, layout.Founders)),
+            HasLapsedSpread = FirstPlacement.IsRequiredOf(pod) && !unplaced.Contains(identity.Workload),
             MayRestartToResize = mayRestartToResize,
         };
     }

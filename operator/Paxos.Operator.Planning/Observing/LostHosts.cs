@@ -7,14 +7,17 @@ namespace Paxos.Operator.Planning.Observing;
 /// <summary>Infers from a pod's status that its host is lost, because the operator has no permission to read Node objects.</summary>
 internal sealed class LostHosts(PaxosCluster cluster, ObservedState observed, DateTimeOffset now)
 {
+    /// <summary>An autoscaler does not bring its host back, but provides another one within this time.</summary>
+    public static readonly TimeSpan ProvisioningWait = TimeSpan.FromMinutes(3);
+
+    /// <summary>The scheduler's words for hosts that are cordoned.</summary>
+    private const string Cordoned = "were unschedulable";
+
     /// <summary>A kubelet removes a pod within seconds of its grace period.</summary>
     private static readonly TimeSpan PodRemovalTimeout = TimeSpan.FromMinutes(1);
 
     /// <summary>How long a cordoned host is waited for.</summary>
     private static readonly TimeSpan MaintenanceWait = TimeSpan.FromMinutes(10);
-
-    /// <summary>An autoscaler does not bring its host back, but provides another one within this time.</summary>
-    private static readonly TimeSpan ProvisioningWait = TimeSpan.FromMinutes(3);
 
     /// <summary>
     /// Scheduler messages that indicate a drain: kubectl cordons the host, while Karpenter and the Cluster Autoscaler taint it. Some
@@ -22,7 +25,7 @@ internal sealed class LostHosts(PaxosCluster cluster, ObservedState observed, Da
     /// </summary>
     private static readonly (string Words, TimeSpan Wait)[] DrainMessages =
     [
-        ("were unschedulable", MaintenanceWait),
+        (Cordoned, MaintenanceWait),
         ("karpenter.sh/", ProvisioningWait),
         ("ToBeDeletedByClusterAutoscaler", ProvisioningWait),
         ("untolerated taint(s)", ProvisioningWait),
@@ -32,6 +35,19 @@ internal sealed class LostHosts(PaxosCluster cluster, ObservedState observed, Da
     public bool AreReplaced => cluster.Spec.Acceptors.OnDataLoss.Policy == DataLossPolicy.Replace && observed.Reports.Count > 0;
 
     private TimeSpan HostLossDelay => cluster.Spec.Acceptors.OnDataLoss.ParseNodeLossDelay();
+
+    /// <summary>Returns the way out for a pod that a cordon may keep from its host, after a space; empty for any other pod.</summary>
+    public static string AdviseOnCordon(NodeView node)
+    {
+        if (node.Unschedulable?.Contains(Cordoned, StringComparison.Ordinal) != true)
+        {
+            return "";
+        }
+
+        return node.Claim is { Status.Phase: "Bound" } claim && claim.GetAnnotation("volume.kubernetes.io/selected-node") is { } host
+            ? $" Its volume was made on {host}. If that host is cordoned: kubectl uncordon {host}."
+            : " A cordoned host may have room for it: kubectl get nodes shows which, and kubectl uncordon HOST opens it.";
+    }
 
     /// <summary>
     /// Whether a pod is still waiting for its host's maintenance to end. If the scheduler reports a cordoned host, it is probably the pod's

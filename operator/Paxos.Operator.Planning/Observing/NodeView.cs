@@ -90,7 +90,7 @@ public sealed class NodeView(
     public bool NeedsRestart => needsRestart;
 
     /// <summary>Whether its pod has the desired template and needs no replacement.</summary>
-    public bool IsUpdated => HasDesiredTemplate && !NeedsResize && !NeedsRestart && !NeedsSeeds;
+    public bool IsUpdated => HasDesiredTemplate && !NeedsResize && !NeedsRestart && !NeedsSeeds && !NeedsLooserSpread;
 
     /// <summary>Whether its pod has to be replaced.</summary>
     public bool IsOutdated => Pod is not null && !IsTerminating && !IsUpdated && !HasLeft;
@@ -129,6 +129,12 @@ public sealed class NodeView(
 
     /// <summary>False once a file system of the cluster has failed to grow.</summary>
     internal bool MayRestartToResize { get; init; }
+
+    /// <summary>Whether its pod has the requirement of <see cref="FirstPlacement"/>, which a new pod would not have.</summary>
+    internal bool HasLapsedSpread { get; init; }
+
+    /// <summary>Whether that requirement keeps its pod from a host.</summary>
+    internal bool NeedsLooserSpread => HasLapsedSpread && Unschedulable?.Contains("topology spread", StringComparison.Ordinal) == true;
 
     internal VolumeResize Resize => new(Claim, Pod);
 

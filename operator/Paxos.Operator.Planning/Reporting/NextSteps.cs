@@ -73,8 +73,8 @@ public static class NextSteps
             + "its claim. A pod that cannot start is replaced first.",
         [Reasons.DiskFilling] = $"Bring back the learners: kubectl get pods {Selector},paxos.dev/role={{learner}} -o wide. To gain time, "
             + $"raise spec.acceptors.storage.size: {Edit}.",
-        [Reasons.PodUnschedulable] = $"Find out why the pod cannot be scheduled: kubectl describe pod {Pod}. Add capacity, or change "
-            + "spec.placement or the role's resources.",
+        [Reasons.PodUnschedulable] = $"Find out why the pod cannot be scheduled: kubectl describe pod {Pod}. Uncordon a host, add "
+            + "capacity, or change spec.placement or the role's resources.",
         [Reasons.ClaimNotBound] = $"Find out why the claim is not bound: kubectl describe pvc {Selector}, kubectl get storageclass.",
         [Reasons.PodStarting] = $"Find out what the pod is waiting for, such as its volume: kubectl describe pod {Pod}.",
         [Reasons.NodeNotHeard] = "Let the operator's pods connect to port 8000 of the cluster's pods: kubectl get networkpolicy "

@@ -125,7 +125,8 @@ internal static class LostDiskRule
             _ => "Bring the host back, or replace the acceptor: "
                 + $"kubectl annotate pvc {node.Identity.Claim} {ObjectMetadata.MoveAnnotation}=true.",
         };
-        return $"{node.Identity.Name} has been {state} for more than {view.Cluster.Spec.Acceptors.OnDataLoss.NodeLossDelay}. {next}";
+        var delay = view.Cluster.Spec.Acceptors.OnDataLoss.NodeLossDelay;
+        return $"{node.Identity.Name} has been {state} for more than {delay}.{LostHosts.AdviseOnCordon(node)} {next}";
     }
 
     private static void AddWait(ClusterView view, NodeView node, string reason, string message, PlanBuilder plan) => plan.AddWait(

@@ -41,7 +41,7 @@ internal static class LostHostRule
         var pod = node.Identity.Pod;
         var loss = node.Unschedulable is null
             ? $"{name} is on the host {node.Pod!.Spec?.NodeName}, which does not respond to Kubernetes."
-            : $"{name} cannot be scheduled on any host that can attach its volume.";
+            : $"{name} cannot be scheduled on any host that can attach its volume.{LostHosts.AdviseOnCordon(node)}";
         if (!StoreCopies.CanSpare(view, node))
         {
             return $"{loss} No other learner is known to have a copy of the store, so keep its claim and bring the host back. If the disks "

@@ -106,8 +106,9 @@ internal static class NodeWaitRule
                 + "the pod is then replaced first."),
             { Unschedulable: { } cause, Claim.Status.Phase: "Pending" } => (Reasons.ClaimNotBound,
                 $"The pod {pod} cannot be scheduled: {cause.TrimEnd('.')}. Its claim has no volume: kubectl describe pvc "
-                    + $"{node.Identity.Claim} shows why, such as a storage class that does not exist."),
-            { Unschedulable: { } cause } => (Reasons.PodUnschedulable, $"The pod {pod} cannot be scheduled: {cause.TrimEnd('.')}."),
+                    + $"{node.Identity.Claim} shows why, such as a storage class that does not exist.{LostHosts.AdviseOnCordon(node)}"),
+            { Unschedulable: { } cause } => (Reasons.PodUnschedulable,
+                $"The pod {pod} cannot be scheduled: {cause.TrimEnd('.')}.{LostHosts.AdviseOnCordon(node)}"),
             { IsRunning: false } => (Reasons.PodStarting, DescribeStart(view, node, isRecent)),
             { Report: null } when isRecent && !node.IsPodReady => (Reasons.PodStarting, $"{name} does not respond yet."),
             _ when view.IsDeadForPeers(node) => (Reasons.NodeNotReady,

@@ -16,7 +16,7 @@ internal static class ObjectRule
     {
         foreach (var desired in view.Desired.Where(target => target is not V1PersistentVolumeClaim))
         {
-            // A held StatefulSet is waiting for its TLS Secrets.
+            // A held StatefulSet must not make a pod yet, for example because it waits for its TLS Secrets.
             if (desired is V1StatefulSet && plan.HeldWorkloads.Contains(desired.Metadata.Name))
             {
                 continue;

@@ -62,8 +62,9 @@ internal static class PodReplacement
         return Reasons.FileSystemResize;
     }
 
-    // The seeds (the acceptors that a node contacts first) are not part of the template hash, so they are compared separately.
-    private static (string? Hash, string? Seeds) TemplateVersionOf(V1StatefulSet workload) => (
+    // The seeds (the acceptors that a node contacts first) and the first placement are not part of the template hash.
+    private static (string? Hash, string? Seeds, bool IsUnplaced) TemplateVersionOf(V1StatefulSet workload) => (
         workload.Spec?.Template?.GetAnnotation(ObjectMetadata.TemplateHash),
-        workload.Spec?.Template?.GetAnnotation(ObjectMetadata.SeedsAnnotation));
+        workload.Spec?.Template?.GetAnnotation(ObjectMetadata.SeedsAnnotation),
+        FirstPlacement.IsRequiredOf(workload.Spec?.Template));
 }

@@ -15,7 +15,7 @@ internal static class RollingUpdateRule
 {
     public static void Apply(ClusterView view, PlanBuilder plan)
     {
-        // Held workloads are StatefulSets that are waiting for their TLS Secrets.
+        // Held workloads are StatefulSets that must not make a pod yet.
         if (plan.Actions.Any(action => action is DeletePod or AcceptorAction) || plan.HeldWorkloads.Count > 0
             || !view.Nodes.Any(node => node.IsOutdated) || ReportAlteredPod(view, plan))
         {
@@ -44,13 +44,16 @@ internal static class RollingUpdateRule
                 return;
             }
 
-            if (rules.FindObstacle(candidate) is not { } obstacle)
+            var wait = rules.FindObstacle(candidate) is { } obstacle
+                ? BuildBlockedWait(view, next, obstacle)
+                : JoinerHostRule.FindWait(view, next);
+            if (wait is null)
             {
                 plan.Actions.Add(Replace(next, candidate.IsLeader ? rules.NextLeader : null));
                 return;
             }
 
-            plan.AddWait(BuildBlockedWait(view, next, obstacle));
+            plan.AddWait(wait);
         }
     }
 

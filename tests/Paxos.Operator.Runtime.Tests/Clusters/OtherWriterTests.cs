@@ -86,6 +86,33 @@ public sealed class OtherWriterTests
         await simulation.UntilObservedAsync(resource => KeptBy(resource) == "second/paxos-operator (asked by first/paxos-operator)");
     }
 
+    // The worst moment: the first has just confirmed that it runs.
+    [Fact]
+    public async Task The_second_operator_asks_again_two_minutes_after_the_first_is_uninstalled_and_then_takes_over()
+    {
+        await using var simulation = await SimulatedKubernetes.StartAsync();
+        await simulation.ApplyAsync();
+        await simulation.StartOperatorAsync("first");
+        await simulation.UntilAsync(IsReady);
+        await simulation.StartOperatorAsync("second");
+        await simulation.UntilObservedAsync(IsAsked);
+        await simulation.UntilAsync(resource => KeptBy(resource) == "first/paxos-operator");
+        await simulation.RunUntilAsync(simulation.Nodes.UntilProbedAsync(simulation.Nodes.Probes + 10));
+
+        await simulation.StopOperatorAsync("first");
+        await simulation.Api.DeleteAsync(Kind.Budget, "paxos-acceptor");
+        simulation.Skip(TimeSpan.FromMinutes(2));
+        await simulation.UntilAsync(IsAsked);
+        Assert.Null(await simulation.Api.FindAsync(Kind.Budget, "paxos-acceptor"));
+        simulation.Hurry();
+
+        await simulation.UntilAsync(resource => KeptBy(resource) == "second/paxos-operator" && IsReady(resource));
+        Assert.NotNull(await simulation.Api.FindAsync(Kind.Budget, "paxos-acceptor"));
+        Assert.Empty(simulation.Nodes.Stopped);
+
+        static bool IsAsked(JsonObject resource) => KeptBy(resource) == "first/paxos-operator (asked by second/paxos-operator)";
+    }
+
     private static async Task<SimulatedKubernetes> ReadyAsync()
     {
         var simulation = await SimulatedKubernetes.StartAsync();

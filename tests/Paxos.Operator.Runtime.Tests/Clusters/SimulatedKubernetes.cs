@@ -8,6 +8,7 @@ using Paxos.ControlPlane.Client;
 using Paxos.ControlPlane.Faults;
 using Paxos.ControlPlane.Hosts;
 using Paxos.Deployment.Reading;
+using Paxos.Deployment.Resource;
 using Paxos.Operator.Clusters;
 
 namespace Paxos.Operator.Runtime.Tests.Clusters;
@@ -30,6 +31,7 @@ internal sealed class SimulatedKubernetes : IAsyncDisposable
     private readonly FaultProxy proxy;
     private readonly Kubelet kubelet;
     private long hurriedAt;
+    private long skippedTicks;
 
     private SimulatedKubernetes(ApiClient api, FaultProxy proxy, SimulatedNodes nodes, Kubelet kubelet)
     {
@@ -49,20 +51,23 @@ internal sealed class SimulatedKubernetes : IAsyncDisposable
     public SimulatedNodes Nodes { get; }
 
     /// <summary>Makes the namespace and its hosts; no operator yet.</summary>
-    public static async Task<SimulatedKubernetes> StartAsync()
+    public static async Task<SimulatedKubernetes> StartAsync(int hosts = 5)
     {
         var (kubernetes, nodes) = (await SharedKubernetes.GetAsync(), new SimulatedNodes(acceptors: 3));
         var api = await kubernetes.CreateNamespaceAsync();
-        return new SimulatedKubernetes(api, await FaultProxy.StartAsync(kubernetes), nodes, await Kubelet.StartAsync(api, nodes));
+        return new SimulatedKubernetes(api, await FaultProxy.StartAsync(kubernetes), nodes, await Kubelet.StartAsync(api, nodes, hosts));
     }
 
     /// <summary>Applies the documented sample as a person would, with a version of the simulated nodes.</summary>
-    public Task ApplyAsync(string version = "0.8.0")
+    public Task ApplyAsync(string version = "0.8.0") =>
+        Api.ApplyAsync(Kind.Cluster, Name, Sample(spec => spec with { Version = version }));
+
+    /// <summary>The documented sample as JSON, with a change.</summary>
+    public static string Sample(Func<ClusterSpec, ClusterSpec> change)
     {
         var sample = File.ReadAllText(Path.Combine(Repository.Root, "manifests", "samples", "documented.yaml"));
         var cluster = ClusterReader.Read(sample).Cluster!;
-        var body = ClusterWriter.ToJson(cluster with { Spec = cluster.Spec with { Version = version } });
-        return Api.ApplyAsync(Kind.Cluster, Name, body.ToJsonString());
+        return ClusterWriter.ToJson(cluster with { Spec = change(cluster.Spec) }).ToJsonString();
     }
 
     /// <summary>Starts an operator.</summary>
@@ -176,6 +181,9 @@ internal sealed class SimulatedKubernetes : IAsyncDisposable
     /// <summary>From now on the operator's time of day also moves with its timers, so that deadlines pass.</summary>
     public void Hurry() => Interlocked.CompareExchange(ref hurriedAt, Clock.GetTimestamp(), 0);
 
+    /// <summary>Moves the operator's time of day by exactly so much, however many of its timers fire.</summary>
+    public void Skip(TimeSpan time) => Interlocked.Add(ref skippedTicks, time.Ticks);
+
     /// <inheritdoc/>
     public async ValueTask DisposeAsync()
     {
@@ -189,6 +197,6 @@ internal sealed class SimulatedKubernetes : IAsyncDisposable
     }
 
     // It keeps to the API server's, with which pods are stamped: were it far ahead, every pod that starts or ends would look overdue.
-    private DateTimeOffset TimeOfDay() =>
-        DateTimeOffset.UtcNow + Lead + (Volatile.Read(ref hurriedAt) is not 0 and var since ? Clock.GetElapsedTime(since) : TimeSpan.Zero);
+    private DateTimeOffset TimeOfDay() => DateTimeOffset.UtcNow + Lead + TimeSpan.FromTicks(Volatile.Read(ref skippedTicks))
+        + (Volatile.Read(ref hurriedAt) is not 0 and var since ? Clock.GetElapsedTime(since) : TimeSpan.Zero);
 }

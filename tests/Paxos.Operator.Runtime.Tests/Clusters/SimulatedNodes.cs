@@ -38,6 +38,9 @@ internal sealed class SimulatedNodes(int acceptors) : IPodRunner, INodeProbe
     /// <summary>The health summary; null to leave that out.</summary>
     public ServiceStatus? Summary { get; set; }
 
+    /// <summary>What client nodes say of replication; null for a cluster that is no replica.</summary>
+    public ReplicaStatus? Replica { get; set; }
+
     /// <summary>How often one node alone was queried.</summary>
     public int LoneProbes { get; private set; }
 
@@ -185,6 +188,7 @@ internal sealed class SimulatedNodes(int acceptors) : IPodRunner, INodeProbe
             Leader = isFormed ? leader : null,
             ChosenSlot = 7,
             Service = Summary,
+            Replica = name.StartsWith(NodeNames.Client, StringComparison.Ordinal) ? Replica : null,
             Condition = isFormed ? "Ready" : "Forming",
             Ready = isFormed,
             Proposer = name.StartsWith(NodeNames.Proposer, StringComparison.Ordinal)

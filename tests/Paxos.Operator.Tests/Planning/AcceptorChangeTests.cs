@@ -135,11 +135,11 @@ public sealed class AcceptorChangeTests
 
         simulation.AskToMove("paxos-acceptor2-g1");
         simulation.RunTo(1, 12, 3);
-        var apart = simulation.PodOf("acceptor12").Spec.Affinity.PodAntiAffinity.RequiredDuringSchedulingIgnoredDuringExecution;
+        var apart = simulation.PodOf("acceptor12").Spec.TopologySpreadConstraints;
         simulation.AskToMove("paxos-acceptor12-g1");
         simulation.RunTo(1, 2, 3);
 
-        Assert.Equal("kubernetes.io/hostname", Assert.Single(apart).TopologyKey);
+        Assert.True(Assert.Single(apart) is { TopologyKey: "kubernetes.io/hostname", WhenUnsatisfiable: "DoNotSchedule", MinDomains: > 9 });
         Assert.Equal("paxos-acceptor2-g2", simulation.PodOf("acceptor2").Claim);
         Assert.Empty(simulation.Done.OfType<DeletePod>());
     }

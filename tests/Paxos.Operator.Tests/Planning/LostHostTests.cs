@@ -135,6 +135,37 @@ public sealed class LostHostTests
         Assert.Empty(simulation.Plan().Actions);
     }
 
+    [Theory]
+    [InlineData("acceptor2", "acceptor12")]
+    [InlineData("learner1", "learner3")]
+    public void A_cordon_is_still_named_when_the_host_counts_as_lost(string node, string successor)
+    {
+        var simulation = SimulatedClusters.Changeable();
+        simulation.WithoutHost.Add(successor);
+        simulation.Set(node, PodState.Cordoned);
+        simulation.Now += TimeSpan.FromMinutes(10);
+
+        simulation.Run(5);
+
+        var wait = simulation.Plan().Waits.Single(wait => wait.Subject == node);
+        Assert.Equal(Reasons.HostLost, wait.Reason);
+        Assert.Contains("kubectl uncordon", wait.Message, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void A_successor_gets_no_pod_while_a_member_is_between_two_pods_but_waits_a_minute_at_most()
+    {
+        var simulation = SimulatedClusters.Changeable();
+        simulation.Edit(spec => spec with { Acceptors = spec.Acceptors with { OnDataLoss = new() { NodeLossDelay = "5m" } } });
+        simulation.Set("acceptor1", PodState.Terminating);
+        simulation.AskToMove("paxos-acceptor2-g1");
+
+        simulation.Run(5);
+        Assert.DoesNotContain(simulation.Pods.Values, pod => pod.Node == "acceptor12");
+        simulation.Run(2);
+        Assert.Contains(simulation.Pods.Values, pod => pod.Node == "acceptor12");
+    }
+
     [Fact]
     public void No_learner_is_evicted_during_a_change_and_one_that_was_evicted_before_gets_a_stand_in()
     {

@@ -138,7 +138,7 @@ internal sealed class SimulatedPod(string name, string uid, V1PodTemplateSpec te
             CreationTimestamp = created.UtcDateTime,
             DeletionTimestamp = State == PodState.Terminating ? since.UtcDateTime : null,
         },
-        Spec = new V1PodSpec { NodeName = Host, Containers = Containers() },
+        Spec = new V1PodSpec { NodeName = State is PodState.NoHost or PodState.Cordoned ? null : Host, Containers = Containers() },
         Status = new V1PodStatus
         {
             Phase = IsRunning ? "Running" : "Pending",
