@@ -6752,7 +6752,7 @@ spec:
                     type: string
                     format: date-time
               replica:
-                description: "The state of replication from another cluster. Present with spec.replicaOf, and on a fenced source."
+                description: "The state of replication from another cluster. Present with spec.replicaOf, and on both clusters of a pair."
                 type: object
                 properties:
                   state:
@@ -6772,7 +6772,7 @@ spec:
                     type: string
                     default: ""
                   revision:
-                    description: "The replica's revision. This field and the following are absent while the cluster accepts writes."
+                    description: "The replica's revision. This field and the following are absent on a primary."
                     type: integer
                     format: int64
                   sourceRevision:
@@ -6791,6 +6791,34 @@ spec:
                     description: "When these values were read. They are updated when the state changes, and otherwise about once a minute."
                     type: string
                     format: date-time
+              partner:
+                description: "The other cluster of the pair, if it is a PaxosCluster that the operator sees."
+                type: object
+                properties:
+                  namespace:
+                    description: "The namespace of its PaxosCluster."
+                    type: string
+                    default: ""
+                  name:
+                    description: "The name of its PaxosCluster."
+                    type: string
+                    default: ""
+                  clusterId:
+                    description: "Its cluster id."
+                    type: string
+                    default: ""
+                  seenAt:
+                    description: "When the operator last saw that resource, to about a minute."
+                    type: string
+                    format: date-time
+                  mayBePromoted:
+                    description: "Whether it may have replaced this cluster as the primary. The operator then never forgets it."
+                    type: boolean
+                    default: false
+                  deleted:
+                    description: "Whether it is deleted, and is yet to be forgotten."
+                    type: boolean
+                    default: false
               initialized:
                 description: "Whether the cluster has been bootstrapped. After that, an acceptor with an empty disk can only join it, and never forms a new cluster."
                 type: boolean
@@ -7336,8 +7364,12 @@ spec:
                 description: "When the backup last passed verification."
                 type: string
                 format: date-time
+              observedGeneration:
+                description: "The metadata.generation that this status is based on; -1 until the operator has seen the resource."
+                type: integer
+                format: int64
               conditions:
-                description: "The conditions Complete and Failed, as in a Job, and Progressing until one of them is true."
+                description: "The conditions Complete and Failed, as in a Job, and Progressing until one of them is true. Reconciling and Stalled say the same to Flux and Helm."
                 type: array
                 maxItems: 8
                 x-kubernetes-list-type: map
@@ -7377,6 +7409,7 @@ spec:
                       type: string
                       format: date-time
             default:
+              observedGeneration: -1
               phase: Pending
               message: "Waiting for the PaxosCluster named in spec.cluster. It must be running and have spec.backup."
 ---
