@@ -45,7 +45,7 @@ internal sealed class LocalKubernetes : IAsyncDisposable
     /// </param>
     public static Task<LocalKubernetes> StartAsync(IReadOnlyList<string> definitions) => StartAsync(async made =>
     {
-        await made.StartServerAsync(made.StartStore());
+        await made.StartServerAsync(await made.StartStoreAsync());
         foreach (var definition in definitions)
         {
             await made.DefineAsync(definition);
@@ -55,11 +55,12 @@ internal sealed class LocalKubernetes : IAsyncDisposable
     });
 
     /// <summary>Starts only the API server and its store.</summary>
-    public static Task<LocalKubernetes> StartWithoutControllersAsync() => StartAsync(made => made.StartServerAsync(made.StartStore()));
+    public static Task<LocalKubernetes> StartWithoutControllersAsync() =>
+        StartAsync(async made => await made.StartServerAsync(await made.StartStoreAsync()));
 
     /// <summary>The same with a feature gate that later versions switch on.</summary>
     public static Task<LocalKubernetes> StartWithFeatureAsync(string gate) =>
-        StartAsync(made => made.StartServerAsync(made.StartStore(), $"{gate}=true"));
+        StartAsync(async made => await made.StartServerAsync(await made.StartStoreAsync(), $"{gate}=true"));
 
     /// <summary>Starts only the API server, on a store that runs already.</summary>
     /// <param name="clients">The store's URLs, separated by commas.</param>
@@ -73,7 +74,7 @@ internal sealed class LocalKubernetes : IAsyncDisposable
         var kind = new Kind($"{spec["group"]}/{spec["versions"]![0]!["name"]}", (string)spec["names"]!["plural"]!);
 
         // The server refuses lists of a new kind until it has filled its cache of it.
-        await UntilAsync($"{made.Name} is served", () => AnswersAsync(kind.PathOf(null)));
+        await UntilAsync($"{made.Name} is served", () => AnswersAsync(http, kind.PathOf(null)));
     }
 
     /// <summary>Creates a namespace for one test. Its pods run only on the hosts of its own kubelet, and must be restricted.</summary>
@@ -123,13 +124,17 @@ internal sealed class LocalKubernetes : IAsyncDisposable
     }
 
     /// <returns>Its URL for clients.</returns>
-    private string StartStore()
+    private async Task<string> StartStoreAsync()
     {
         var (clients, peers) = ($"http://127.0.0.1:{FreePorts.Take()}", $"http://127.0.0.1:{FreePorts.Take()}");
         servers.Start(
             "store", NodeUnderTest.Path, "etcd", "--data-dir=store", $"--listen-client-urls={clients}",
             $"--advertise-client-urls={clients}", $"--listen-peer-urls={peers}",
             $"--initial-advertise-peer-urls={peers}", $"--initial-cluster=default={peers}");
+
+        // The API server gives up after 20 s without its store, which a busy machine may need to start it.
+        using var direct = new HttpClient(new SocketsHttpHandler { UseProxy = false });
+        await UntilAsync("the store is healthy", () => AnswersAsync(direct, $"{clients}/health"));
         return clients;
     }
 
@@ -145,15 +150,15 @@ internal sealed class LocalKubernetes : IAsyncDisposable
             $"--token-auth-file={Credentials.TokensFile}", "--authorization-mode=RBAC", "--service-account-issuer=control-plane",
             $"--service-account-key-file={Credentials.KeyFile}", $"--service-account-signing-key-file={Credentials.KeyFile}",
             "--enable-admission-plugins=PodNodeSelector,OwnerReferencesPermissionEnforcement", $"--feature-gates={gates}");
-        await UntilAsync("the API server is ready", () => AnswersAsync("/readyz"));
+        await UntilAsync("the API server is ready", () => AnswersAsync(http, "/readyz"));
     }
 
-    private async Task<bool> AnswersAsync(string path)
+    private static async Task<bool> AnswersAsync(HttpClient client, string path)
     {
         try
         {
             using var limit = new CancellationTokenSource(TimeLimits.Kubernetes);
-            using var response = await http.GetAsync(new Uri(path, UriKind.Relative), limit.Token);
+            using var response = await client.GetAsync(new Uri(path, UriKind.RelativeOrAbsolute), limit.Token);
             return response.IsSuccessStatusCode;
         }
         catch (HttpRequestException)

@@ -34,6 +34,8 @@ public sealed class AddressRangeTests
             metadata: {name: paxos}
             spec:
               version: "0.9.0"
+              image: {repository: paxos-node}
+              acceptors: {storage: {size: 10Gi}}
               clients: {service: {type: LoadBalancer, loadBalancerSourceRanges: [10.0.0.5/24]}}
               networkPolicy: {enabled: true, clientsFrom: [{ipBlock: {cidr: 10.0.0.5/24, except: [10.0.0.77/28]}}]}
             """);
