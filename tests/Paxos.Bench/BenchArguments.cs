@@ -1,4 +1,5 @@
 using System.Globalization;
+using System.Text.RegularExpressions;
 using Paxos.Bench.Overload;
 using Paxos.Bench.Rounds;
 using Paxos.Cli.Bench;
@@ -17,6 +18,7 @@ internal sealed record BenchArguments
                              under limits (cgroups): scaling, large, lists, flood, absence; in network namespaces: gray, costly
             alone            documented, archive, security, stages, sizing
           paired, which has no table, compares two builds or two systems
+          calls, which has none either, compares the CPU time of every call with etcd's
           [--manual]                       writes the tables and pictures into docs/, and the README's figures
           [--output FOLDER]                for the samples and the picture of each part (default: artifacts/bench)
           [--systems etcd,combined,apart]  three etcd members, three nodes with all roles, ten nodes with one; ratios are to the first.
@@ -25,6 +27,7 @@ internal sealed record BenchArguments
           [--etcd PROGRAM]                 the server of the system etcd (default: Debian's)
           [--client PROGRAM]               a build of tests/Paxos.Bench/GoClient for loads (default: with Debian's client)
           [--loads update,pod,…]           some of the loads (default: all)
+          [--cases PATTERN]                those of calls whose names match, such as 'watch.*gRPC|member list' (default: all)
           [--workloads put,get,…]          of paired; also txn, watch and mixed (default: put,get)
           [--value-bytes N]                of the puts in paired (default: 256)
           [--workers 1,64,256]             requests under way at once, a run for each
@@ -46,7 +49,7 @@ internal sealed record BenchArguments
     private static readonly string[] Paths = ["--other", "--etcd", "--client", "--output"];
 
     /// <summary>The parts.</summary>
-    public static IReadOnlyList<string> All { get; } = [.. Bench.Parts.OfManual, "paired"];
+    public static IReadOnlyList<string> All { get; } = [.. Bench.Parts.OfManual, "paired", "calls"];
 
     /// <summary>The systems.</summary>
     public static IReadOnlyList<string> AllSystems { get; } = ["etcd", "combined", "zoned", "apart"];
@@ -71,6 +74,9 @@ internal sealed record BenchArguments
     public IReadOnlyList<int> Workers { get; private init; } = [1, 64, 256];
 
     public IReadOnlyList<string> Loads { get; private init; } = AllLoads;
+
+    /// <summary>Selects cases of the part <c>calls</c>.</summary>
+    public Regex Cases { get; private init; } = Pattern("--cases", "");
 
     /// <summary>The sizes of the part <c>stalls</c>, relative to the usual ones.</summary>
     public IReadOnlyList<int> Percents { get; private init; } = [100];
@@ -128,6 +134,7 @@ internal sealed record BenchArguments
                 "--workloads" => read with { Workloads = [.. Words(word, value, Names()).Select(Workload)] },
                 "--workers" => read with { Workers = [.. value.Split(',').Select(number => Number(word, number, 10_000))] },
                 "--loads" => read with { Loads = Words(word, value, AllLoads) },
+                "--cases" => read with { Cases = Pattern(word, value) },
                 "--percents" => read with { Percents = [.. value.Split(',').Select(number => Number(word, number, 1_000))] },
                 "--rounds" => read with { Rounds = Number(word, value, 100) },
                 "--seconds" => read with { Seconds = Number(word, value, 600) },
@@ -169,6 +176,18 @@ internal sealed record BenchArguments
 
     private static string ExistingFile(string option, string path) =>
         File.Exists(path) ? path : throw new FormatException($"{option} takes a program. There is no file '{path}'.");
+
+    private static Regex Pattern(string option, string value)
+    {
+        try
+        {
+            return new(value, RegexOptions.IgnoreCase);
+        }
+        catch (RegexParseException wrong)
+        {
+            throw new FormatException($"{option} takes a regular expression. {wrong.Message}");
+        }
+    }
 
     private static string[] Names() => [.. Enum.GetNames<BenchWorkload>().Select(name => name.ToLowerInvariant())];
 

@@ -1,3 +1,4 @@
+using Paxos.Bench.Calls;
 using Paxos.Bench.Distance;
 using Paxos.Bench.Goals;
 using Paxos.Bench.Growing;
@@ -18,7 +19,7 @@ internal sealed class Parts(BenchArguments arguments, TextWriter progress)
     private static readonly string[] Comparing =
     [
         "loads", "zones", "regions", "cloud", "pods", "paired", "memory", "failover", "absence", "lists", "flood", "large", "stalls",
-        "gray", "costly", "scaling", "idle", "restore",
+        "gray", "costly", "scaling", "idle", "restore", "calls",
     ];
 
     private readonly OverloadParts overload = new(arguments, progress);
@@ -63,6 +64,8 @@ internal sealed class Parts(BenchArguments arguments, TextWriter progress)
                 return Tabled(await OnEachAsync(part, new Pods(progress).MeasureAsync), Pods.Tabulate);
             case "paired":
                 return Tabled(await new Paired(arguments, progress).MeasureAsync(SystemsOf(part)), ResultTables.Of);
+            case "calls":
+                return CallTables.Of(await new CallCosts(arguments, progress).MeasureAsync(SystemsOf(part)), SystemsOf(part));
             case "memory":
                 return Tabled(await OnEachAsync(part, new Memory(progress).MeasureAsync), ResultTables.Of);
             case "failover":
@@ -103,7 +106,7 @@ internal sealed class Parts(BenchArguments arguments, TextWriter progress)
         string[] able = part switch
         {
             "zones" or "regions" => ["etcd", "combined", "zoned", "apart"],
-            "memory" or "cloud" or "stalls" or "idle" => ["etcd", "combined"],
+            "memory" or "cloud" or "stalls" or "idle" or "calls" => ["etcd", "combined"],
             _ => ["etcd", "combined", "apart"],
         };
         var hasBothLayouts = part is "failover" or "zones" or "regions" or "gray" or "costly" or "scaling";

@@ -10,8 +10,7 @@ internal sealed record PairedResult(string Run, string System, List<double> PerS
     public long Failed { get; set; }
 
     /// <summary>The standard error of the mean ratio; 0 for a single cluster.</summary>
-    public double Error =>
-        Ratios.Count < 2 ? 0 : Math.Sqrt(Ratios.Average(ratio => Math.Pow(ratio - Ratios.Average(), 2)) / (Ratios.Count - 1));
+    public double Error => Sampling.StandardError(Ratios);
 }
 
 /// <summary>

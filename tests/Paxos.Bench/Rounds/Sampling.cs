@@ -35,6 +35,10 @@ internal static class Sampling
             result.Failed);
     }
 
+    /// <summary>That of the mean; 0 for a single value.</summary>
+    public static double StandardError(IReadOnlyList<double> values) =>
+        values.Count < 2 ? 0 : Math.Sqrt(values.Average(value => Math.Pow(value - values.Average(), 2)) / (values.Count - 1));
+
     public static TimeSpan ProcessorTimeOf(ISystem system) =>
         system.ProcessIds.Aggregate(TimeSpan.Zero, (sum, id) => sum + ProcessUsage.ProcessorTime(id));
 }

@@ -162,10 +162,15 @@ internal sealed class EtcdCluster : IMemberSystem
     public static async Task<bool> AnswersAsync(int port)
     {
         using var channel = new EndpointChannel(At(port), TimeLimits.Process);
+        return await AnswersAsync(channel, TimeSpan.FromSeconds(1));
+    }
+
+    public static async Task<bool> AnswersAsync(EndpointChannel channel, TimeSpan timeout)
+    {
         try
         {
             var question = new RangeRequest { Key = ByteString.CopyFromUtf8("anything") };
-            await channel.Etcd.Keys.RangeAsync(question, deadline: DateTime.UtcNow + TimeSpan.FromSeconds(1));
+            await channel.Etcd.Keys.RangeAsync(question, deadline: DateTime.UtcNow + timeout);
             return true;
         }
         catch (RpcException)
