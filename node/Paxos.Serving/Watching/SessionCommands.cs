@@ -8,8 +8,9 @@ namespace Paxos.Serving.Watching;
 /// </summary>
 /// <remarks>
 /// It works in rounds: read the revision once for all queued commands, check the permissions of the new watches among them, and run them.
-/// Commands that arrive meanwhile wait for the next round. A session is the stream's state, the hub holds all watches of this node, and the
-/// host is the server code that submits commands and sends replies.
+/// The read and the checks are sent together, so that they can share a read index. Commands that arrive meanwhile wait for the next round.
+/// A session is the stream's state, the hub holds all watches of this node, and the host is the server code that submits commands and
+/// sends replies.
 /// </remarks>
 internal sealed class SessionCommands(WatchHub hub, WatchSession session)
 {
@@ -52,7 +53,11 @@ internal sealed class SessionCommands(WatchHub hub, WatchSession session)
             {
                 readyCount = queue.Count;
                 pendingQueries = 1;
-                new RevisionLookup(hub, session, OnRevision).Query();
+
+                // The end or refusal of a watch has a revision only in its header.
+                var needsLeader = queue.Any(pending => pending.Command is not (CancelWatch or RejectWatch));
+                new RevisionLookup(hub, session, needsLeader, OnRevision).Query();
+                CheckPermissions();
             }
             else if (IsBlocked)
             {
@@ -86,19 +91,25 @@ internal sealed class SessionCommands(WatchHub hub, WatchSession session)
     private void OnRevision(StatisticsResult statistics, bool isConfirmed)
     {
         lookup = (statistics, isConfirmed);
-        pendingQueries = 0;
+        pendingQueries--;
 
-        // If authentication is enabled (KnowsUsers), check the read permission of each new watch.
+        // The node may have learnt only from this read that authentication is enabled.
+        CheckPermissions();
+        Advance();
+    }
+
+    // If authentication is enabled (KnowsUsers), checks the read permission of each new watch, once.
+    private void CheckPermissions()
+    {
         foreach (var pending in queue.Take(hub.Host.KnowsUsers ? readyCount : 0))
         {
-            if (pending.Command is CreateWatch create)
+            if (pending is { Command: CreateWatch create, IsChecked: false })
             {
+                pending.IsChecked = true;
                 pendingQueries++;
                 hub.Rights.Query(create, sharedKeys: null, result => OnPermissionResult(pending, result));
             }
         }
-
-        Advance();
     }
 
     private void OnPermissionResult(Pending pending, OperationResult? result)
@@ -215,6 +226,9 @@ internal sealed class SessionCommands(WatchHub hub, WatchSession session)
     private sealed class Pending(WatchCommand command)
     {
         public WatchCommand Command => command;
+
+        /// <summary>Whether the query for <see cref="Permission"/> was sent.</summary>
+        public bool IsChecked { get; set; }
 
         /// <summary>Whether the caller of a new watch may read its keys; null if the store was not asked.</summary>
         public OperationResult? Permission { get; set; }

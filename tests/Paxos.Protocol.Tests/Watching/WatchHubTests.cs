@@ -19,6 +19,7 @@ public sealed class WatchHubTests : IWatchHost
     private readonly WatchHub hub;
     private Instant now;
     private int checks;
+    private bool knowsUsers;
 
     public WatchHubTests()
     {
@@ -26,11 +27,46 @@ public sealed class WatchHubTests : IWatchHost
         views.Tick(store, now);
     }
 
-    bool IWatchHost.KnowsUsers => false;
+    bool IWatchHost.KnowsUsers => knowsUsers;
 
     long IWatchHost.MillisecondsWithoutLeader => 0;
 
     bool IWatchHost.IsStreamingMemoryShort => false;
+
+    [Theory]
+    [InlineData(false, RequestKind.SerializableRead)]
+    [InlineData(true, RequestKind.LinearizableRead)]
+    public void A_cancellation_needs_the_leader_only_if_it_shares_its_round_with_a_new_watch(bool isShared, RequestKind kind)
+    {
+        var session = Watch("a");
+        hub.Submit(session, new CancelWatch(7), now);
+        hub.Submit(session, new CancelWatch(0), now);
+        hub.Submit(session, isShared ? new CreateWatch(Key("b"), 0, this) : new CancelWatch(8), now);
+        var first = queries.Single(query => query.Operation is StatisticsOperation);
+        queries.Remove(first);
+
+        hub.OnResult(first, Read(first), now);
+
+        Assert.Equal(kind, queries.Single(query => query.Operation is StatisticsOperation).Kind);
+        Assert.Equal(isShared ? ["Cancelled 1", "Created 1"] : ["Cancelled 1"], Take(session));
+    }
+
+    [Theory]
+    [Trait("Rule", "U1")]
+    [InlineData(true, 1)]
+    [InlineData(false, 0)]
+    public void A_new_watch_is_checked_once_and_beside_the_read_of_the_revision_if_users_are_known(bool areKnown, int checksAtOnce)
+    {
+        knowsUsers = areKnown;
+        var session = hub.Open(this, connection: 1);
+
+        hub.Submit(session, new CreateWatch(Key("a"), 0, this), now);
+        Assert.Equal(checksAtOnce, checks);
+        knowsUsers = true;
+
+        Assert.Equal(["Created 1"], Take(session));
+        Assert.Equal(1, checks);
+    }
 
     [Fact]
     [Trait("Rule", "X2")]
