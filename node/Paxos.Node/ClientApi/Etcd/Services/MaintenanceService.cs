@@ -25,9 +25,14 @@ internal sealed class MaintenanceService(
     AdminRelay relay,
     CallAudit audit,
     NodeOptions options,
-    TimeProvider timeProvider) : Maintenance.MaintenanceBase
+    TimeProvider timeProvider) : Maintenance.MaintenanceBase, IDisposable
 {
     private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(5);
+
+    // A learner computes one hash at a time and drops other requests for one. Of many that are all sent again, most would time out.
+    private readonly SemaphoreSlim hashTurn = new(1);
+
+    public void Dispose() => hashTurn.Dispose();
 
     public override async Task<StatusResponse> Status(StatusRequest request, ServerCallContext context)
     {
@@ -182,8 +187,20 @@ internal sealed class MaintenanceService(
     // A hash of 0 is reported as 1: JSON omits zero fields, so an empty store would seem to have no hash.
     private async Task<HashResult> ReadHashAsync(long revision, ServerCallContext context)
     {
-        var result = await store.RunAsync<HashResult>(new HashOperation(revision), RequestKind.SerializableRead, "hash", context);
-        return result with { Hash = Math.Max(1, result.Hash) };
+        if (!await hashTurn.WaitAsync(store.DeadlineOf(context), context.CancellationToken))
+        {
+            throw new RpcException(EtcdStatus.Timeout);
+        }
+
+        try
+        {
+            var result = await store.RunAsync<HashResult>(new HashOperation(revision), RequestKind.SerializableRead, "hash", context);
+            return result with { Hash = Math.Max(1, result.Hash) };
+        }
+        finally
+        {
+            hashTurn.Release();
+        }
     }
 
     private AlarmResponse ToWire(long revision, IEnumerable<Alarm> alarms) => new()
