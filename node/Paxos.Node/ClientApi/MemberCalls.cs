@@ -7,8 +7,9 @@ using Paxos.Node.Telemetry;
 namespace Paxos.Node.ClientApi;
 
 /// <summary>
-/// Calls the gRPC service Reports (status, log and load statistics) on other members' peer ports. An open web UI polls every few seconds,
-/// so connections are kept until they have been idle for a while. Thread-safe.
+/// Makes read-only calls on other members' peer ports, mostly of the gRPC service Reports (status, log and load statistics). An open web UI
+/// polls every few seconds, and so do clients that list the members. So connections are kept until they have been idle for a while.
+/// Thread-safe.
 /// </summary>
 internal sealed class MemberCalls(INodeStatusSource status, AdminRelay relay, TimeProvider timeProvider) : IDisposable
 {
@@ -65,7 +66,12 @@ internal sealed class MemberCalls(INodeStatusSource status, AdminRelay relay, Ti
 
     /// <summary>Sends a read-only request to one other member.</summary>
     /// <exception cref="RpcException">It is unknown, does not respond, or refuses.</exception>
-    public async Task<T> CallAsync<T>(string name, Call<T> call, CallOptions options)
+    public Task<T> CallAsync<T>(string name, Call<T> call, CallOptions options) =>
+        ReadAsync(name, (channel, it) => call(new(channel), it), options);
+
+    /// <summary>The same for any service. The call may be made twice.</summary>
+    /// <exception cref="RpcException">The member is unknown, does not respond, or refuses.</exception>
+    public async Task<T> ReadAsync<T>(string name, Func<ChannelBase, CallOptions, AsyncUnaryCall<T>> call, CallOptions options)
     {
         for (var attempt = 1; ; attempt++)
         {
@@ -73,7 +79,7 @@ internal sealed class MemberCalls(INodeStatusSource status, AdminRelay relay, Ti
             var wasOpen = opening.IsCompletedSuccessfully;
             try
             {
-                return await call(new((await opening).Channel), options);
+                return await call((await opening).Channel, options);
             }
             catch (Exception failure) when (failure is ObjectDisposedException || !opening.IsCompletedSuccessfully
                 || failure is RpcException { Status.DebugException: HttpRequestException or IOException }

@@ -104,7 +104,7 @@ public sealed class SlowClusterLimitsTests
     {
         Write(TimeSpan.FromMilliseconds(writeMilliseconds));
         var status = new FakeStatusSource(StatusSamples.Everything with { Leader = null });
-        var acceptors = new AcceptorsService(new AcceptorsRequests(inbox, proposer: null), relay: null!, status, clock);
+        var acceptors = new AcceptorsService(new AcceptorsRequests(inbox, proposer: null), relay: null!, members: null!, status, clock);
         var start = clock.GetTimestamp();
 
         var change = new MemberChanges(acceptors, status, requests, clock).RunAsync(_ => null, Call(DateTime.MaxValue));

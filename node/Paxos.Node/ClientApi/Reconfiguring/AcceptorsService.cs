@@ -6,7 +6,8 @@ using Paxos.Node.Telemetry;
 namespace Paxos.Node.ClientApi.Reconfiguring;
 
 /// <summary>The gRPC service that lists and changes the acceptors. The leader serves it; other nodes forward the call once.</summary>
-internal sealed class AcceptorsService(AcceptorsRequests proposer, AdminRelay relay, INodeStatusSource status, TimeProvider timeProvider)
+internal sealed class AcceptorsService(
+    AcceptorsRequests proposer, AdminRelay relay, MemberCalls members, INodeStatusSource status, TimeProvider timeProvider)
     : Acceptors.AcceptorsBase
 {
     /// <summary>Below <see cref="AdminRelay.Timeout"/>, so that a node that passes the call on gets the leader's own response.</summary>
@@ -15,12 +16,12 @@ internal sealed class AcceptorsService(AcceptorsRequests proposer, AdminRelay re
     private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(10);
 
     public override async Task<AcceptorsState> GetAcceptors(GetAcceptorsRequest request, ServerCallContext context) =>
-        await RequestLocallyAsync(new AcceptorsRequest(0), context)
+        await RequestLocallyAsync(new AcceptorsRequest(0), context.CancellationToken)
         ?? await ForwardAsync((leader, options) => leader.GetAcceptorsAsync(request, options), context);
 
     public override async Task<AcceptorsState> ChangeAcceptors(ChangeAcceptorsRequest request, ServerCallContext context)
     {
-        if (await RequestLocallyAsync(AcceptorsMapping.ToRequest(request), context) is not { } proposed)
+        if (await RequestLocallyAsync(AcceptorsMapping.ToRequest(request), context.CancellationToken) is not { } proposed)
         {
             return await ForwardAsync((leader, options) => leader.ChangeAcceptorsAsync(request, options), context);
         }
@@ -36,13 +37,23 @@ internal sealed class AcceptorsService(AcceptorsRequests proposer, AdminRelay re
 
     /// <summary>Replaces the list of members that were added but have not joined yet.</summary>
     public override async Task<AcceptorsState> SetExpectedMembers(ExpectedMemberList request, ServerCallContext context) =>
-        await RequestLocallyAsync(AcceptorsMapping.ToRequest(request), context) is null
+        await RequestLocallyAsync(AcceptorsMapping.ToRequest(request), context.CancellationToken) is null
             ? await ForwardAsync((leader, options) => leader.SetExpectedMembersAsync(request, options), context)
             : await WaitUntilDecidedAsync(state => state.Expected.Version > request.Version || state.Expected.Equals(request), context);
 
+    /// <summary>The leader's state for the node's own use, which is frequent, and so keeps its connection.</summary>
+    /// <exception cref="RpcException">No leader responds.</exception>
+    public async Task<AcceptorsState> ReadAsync(CancellationToken cancellationToken) =>
+        await RequestLocallyAsync(new AcceptorsRequest(0), cancellationToken) ?? await ForwardAsync(
+            isForwarded: false,
+            (leader, headers) => members.ReadAsync(
+                leader,
+                (channel, options) => new Acceptors.AcceptorsClient(channel).GetAcceptorsAsync(new GetAcceptorsRequest(), options),
+                members.OptionsFor(leader).WithHeaders(headers).WithCancellationToken(cancellationToken)));
+
     // Null if this process does not lead.
-    private async Task<AcceptorsState?> RequestLocallyAsync(AcceptorsRequest request, ServerCallContext context) =>
-        await proposer.RequestAsync(request, context.CancellationToken) switch
+    private async Task<AcceptorsState?> RequestLocallyAsync(AcceptorsRequest request, CancellationToken cancellationToken) =>
+        await proposer.RequestAsync(request, cancellationToken) switch
         {
             { Refusal: { } refusal } => throw AcceptorsMapping.ToException(refusal),
             { Report: { } report } => AcceptorsMapping.ToWire(report, status.Current.Name),
@@ -55,7 +66,7 @@ internal sealed class AcceptorsService(AcceptorsRequests proposer, AdminRelay re
         while (timeProvider.GetElapsedTime(start) < DecisionTimeout)
         {
             await Task.Delay(PollInterval, timeProvider, context.CancellationToken);
-            if (await RequestLocallyAsync(new AcceptorsRequest(0), context) is { } state && isDecided(state))
+            if (await RequestLocallyAsync(new AcceptorsRequest(0), context.CancellationToken) is { } state && isDecided(state))
             {
                 return state;
             }
@@ -64,21 +75,23 @@ internal sealed class AcceptorsService(AcceptorsRequests proposer, AdminRelay re
         throw Unavailable("The change was proposed, but its outcome is unknown. Check 'paxosctl acceptors', and retry if needed.");
     }
 
-    private async Task<AcceptorsState> ForwardAsync(
-        Func<Acceptors.AcceptorsClient, CallOptions, AsyncUnaryCall<AcceptorsState>> call, ServerCallContext context)
+    private Task<AcceptorsState> ForwardAsync(
+        Func<Acceptors.AcceptorsClient, CallOptions, AsyncUnaryCall<AcceptorsState>> call, ServerCallContext context) => ForwardAsync(
+        isForwarded: context.RequestHeaders.Get(AdminRelay.ForwardedHeader) is not null,
+        (leader, headers) =>
+            relay.CallAsync(leader, (channel, options) => call(new(channel), options.WithHeaders(headers)), context.CancellationToken));
+
+    private async Task<AcceptorsState> ForwardAsync(bool isForwarded, Func<string, Metadata, Task<AcceptorsState>> callLeader)
     {
         var current = status.Current;
-        if (current.Leader is not { } leader || leader == current.Name
-            || context.RequestHeaders.Get(AdminRelay.ForwardedHeader) is not null)
+        if (current.Leader is not { } leader || leader == current.Name || isForwarded)
         {
             throw Unavailable($"{current.Name} knows no leader to forward the request to: the cluster {current.Service.Sentence}.");
         }
 
         try
         {
-            var headers = new Metadata { { AdminRelay.ForwardedHeader, current.Name } };
-            return await relay.CallAsync(
-                leader, (channel, options) => call(new(channel), options.WithHeaders(headers)), context.CancellationToken);
+            return await callLeader(leader, new Metadata { { AdminRelay.ForwardedHeader, current.Name } });
         }
         catch (RpcException failure)
         {

@@ -115,6 +115,7 @@ internal sealed class EtcdPort : IAsyncDisposable
         services.AddSingleton<NodeFailure>();
         services.AddSingleton(Tests.Network.Peers.TestDialler.Create());
         services.AddSingleton<AdminRelay>();
+        services.AddSingleton<MemberCalls>();
         services.AddSingleton<INodeStatusSource>(new FakeStatusSource(StatusSamples.Everything with { Name = "client1" }));
         services.AddSingleton(new LogRing(new LogRingOptions(), TimeProvider.System));
         services.AddSingleton<EventCounters>();

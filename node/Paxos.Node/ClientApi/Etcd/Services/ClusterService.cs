@@ -16,10 +16,23 @@ namespace Paxos.Node.ClientApi.Etcd.Services;
 /// <c>Names</c> lists the voting acceptors.
 /// </summary>
 internal sealed class ClusterService(
-    EtcdStore store, MemberChanges changes, MemberAttributes attributes, MemberAddresses addresses, NodeOptions options)
-    : Cluster.ClusterBase
+    EtcdStore store,
+    MemberChanges changes,
+    MemberAttributes attributes,
+    MemberAddresses addresses,
+    NodeOptions options,
+    IHostApplicationLifetime lifetime) : Cluster.ClusterBase
 {
+    private SharedRead<IReadOnlyList<Member>>? currentMembers;
+
     private ResponseHeader Header => store.HeaderAt(revision: 0);
+
+    // Asking the leader and the other members costs several times as much as the rest of a call.
+    private SharedRead<IReadOnlyList<Member>> CurrentMembers => LazyInitializer.EnsureInitialized(ref currentMembers, () => new(async () =>
+    {
+        await changes.RefreshAsync(lifetime.ApplicationStopped);
+        return await ListAsync();
+    }));
 
     public override async Task<MemberListResponse> MemberList(MemberListRequest request, ServerCallContext context)
     {
@@ -30,10 +43,10 @@ internal sealed class ClusterService(
             await (options.ListsMembersToAnybody
                 ? store.RunAsync<StatisticsResult>(Credentials.Node, read, RequestKind.LinearizableRead, context.CancellationToken)
                 : store.RunAsync<StatisticsResult>(read, RequestKind.LinearizableRead, "members", context));
-            await changes.RefreshAsync(context);
         }
 
-        return new MemberListResponse { Header = Header, Members = { await ListAsync() } };
+        var members = await (request.Linearizable ? CurrentMembers.ReadAsync(context.CancellationToken) : ListAsync());
+        return new MemberListResponse { Header = Header, Members = { members } };
     }
 
     public override async Task<MemberAddResponse> MemberAdd(MemberAddRequest request, ServerCallContext context)
@@ -163,7 +176,7 @@ internal sealed class ClusterService(
 
     private async Task<Member> FindAsync(ulong id, ServerCallContext context)
     {
-        await changes.RefreshAsync(context);
+        await changes.RefreshAsync(context.CancellationToken);
         return store.Cluster.Members.FirstOrDefault(member => member.ID == id) ?? throw new RpcException(EtcdStatus.MemberNotFound);
     }
 
@@ -174,7 +187,7 @@ internal sealed class ClusterService(
             throw new RpcException(EtcdStatus.MemberBadUrls);
         }
 
-        await changes.RefreshAsync(context);
+        await changes.RefreshAsync(context.CancellationToken);
         if ((await ListAsync()).Any(member => member.ID != id && ShareAddress(member.PeerURLs, urls)))
         {
             throw new RpcException(EtcdStatus.PeerUrlsExist);

@@ -29,7 +29,8 @@ internal sealed class MemberChanges(
     private TimeSpan LatencyAllowance => 4 * requests.Timeouts.Allowance;
 
     /// <summary>Waits until this node's status has caught up with the leader's membership.</summary>
-    public Task RefreshAsync(ServerCallContext context) => RepeatAsync((state, _) => Task.FromResult(IsLocalStatusCurrent(state)), context);
+    public Task RefreshAsync(CancellationToken cancellationToken) =>
+        RepeatAsync((state, _) => Task.FromResult(IsLocalStatusCurrent(state)), cancellationToken);
 
     /// <summary>
     /// Repeats a step until nothing is left to do, the new configuration (epoch) is active, and this node's status shows it.
@@ -47,7 +48,7 @@ internal sealed class MemberChanges(
             return IsLocalStatusCurrent(state)
                 && state.Phase >= (elapsed < CompletionTimeout ? AcceptorsPhase.Complete : AcceptorsPhase.Started);
         },
-        context);
+        context.CancellationToken);
 
     /// <summary>Replaces the list of expected members: those that were added but have not joined yet.</summary>
     public Task ExpectAsync(AcceptorsState state, IEnumerable<ExpectedMemberEntry> members, ServerCallContext context) =>
@@ -60,14 +61,14 @@ internal sealed class MemberChanges(
     private bool IsLocalStatusCurrent(AcceptorsState state) =>
         status.Current is var local && local.Epoch >= state.Epoch && local.Expected.Version >= state.Expected.Version;
 
-    private async Task RepeatAsync(Func<AcceptorsState, TimeSpan, Task<bool>> attempt, ServerCallContext context)
+    private async Task RepeatAsync(Func<AcceptorsState, TimeSpan, Task<bool>> attempt, CancellationToken cancellationToken)
     {
         var start = timeProvider.GetTimestamp();
         while (timeProvider.GetElapsedTime(start) is var elapsed && elapsed < Timeout)
         {
             try
             {
-                if (await attempt(await acceptors.GetAcceptors(new GetAcceptorsRequest(), context), elapsed))
+                if (await attempt(await acceptors.ReadAsync(cancellationToken), elapsed))
                 {
                     return;
                 }
@@ -78,7 +79,7 @@ internal sealed class MemberChanges(
                 // The leader is unavailable, or another change is running or came first. The next attempt rereads the state.
             }
 
-            await Task.Delay(PollInterval, timeProvider, context.CancellationToken);
+            await Task.Delay(PollInterval, timeProvider, cancellationToken);
         }
 
         throw new RpcException(EtcdStatus.Timeout);
