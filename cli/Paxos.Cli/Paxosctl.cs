@@ -51,9 +51,9 @@ internal sealed class Paxosctl
           2  wrong usage
           3  unreachable or timed out; the message says whether the write may have happened
 
-        get, put, del, compaction, txn, watch, lease, lock, elect, member, move-leader, endpoint, alarm, defrag, check, auth, user, role,
-        snapshot and make-mirror are etcdctl's commands, with its options, formats (-w) and exit codes: 1 refused or unreachable,
-        2 login failed, 3 invalid input, 4 an invalid value of an option, 5 interrupted by the server or the disk,
+        get, put, del, compaction, txn, watch, lease, lock, elect, member, move-leader, endpoint, alarm, defrag, downgrade, check, auth,
+        user, role, snapshot and make-mirror are etcdctl's commands, with its options, formats (-w) and exit codes: 1 refused or
+        unreachable, 2 login failed, 3 invalid input, 4 an invalid value of an option, 5 interrupted by the server or the disk,
         128 wrong arguments.
         """;
 
@@ -114,6 +114,7 @@ internal sealed class Paxosctl
             RescueCommand.Create(binder),
             AlarmCommand.Create(binder),
             DefragCommand.Create(binder),
+            DowngradeCommand.Create(binder),
             AuthCommand.Create(binder),
             UserCommand.Create(binder),
             RoleCommand.Create(binder),
@@ -154,7 +155,7 @@ internal sealed class Paxosctl
             {
                 [] => RunParsedAsync(["--help"], cancellationToken),
                 [ProgramInvocation.CompleteCommand, ..] => CompleteAsync([.. words.Skip(1)]),
-                _ => RunParsedAsync(new LeadingArguments(root, globals).Normalise(words), cancellationToken),
+                _ => RunParsedAsync(new LeadingArguments(root, globals, invocation.IsEtcdctl).Normalise(words), cancellationToken),
             });
             await environment.Output.FlushAsync(CancellationToken.None);
             return words.Count == 0 ? PaxosctlExitCode.Usage : exitCode;
@@ -235,7 +236,7 @@ internal sealed class Paxosctl
 
     private async Task<int> RunParsedAsync(IReadOnlyList<string> arguments, CancellationToken cancellationToken)
     {
-        var normaliser = new ArgumentNormaliser(root);
+        var normaliser = new ArgumentNormaliser(root) { IsEtcdctl = invocation.IsEtcdctl };
         try
         {
             // '@file' and bundled letters are switched off, so that a value is taken as it was typed.

@@ -18,6 +18,9 @@ internal sealed class ArgumentNormaliser(Command root)
     /// <summary>The subcommand that the arguments read so far have selected.</summary>
     public Command Command { get; private set; } = root;
 
+    /// <summary>Whether etcdctl's habits apply: commands may be abbreviated, and a repeated option replaces the earlier one.</summary>
+    public bool IsEtcdctl { get; init; }
+
     private bool KeepsSeparator => Command is EtcdctlCommand { KeepsSeparator: true };
 
     /// <exception cref="CommandFailure">Usage: an option is unknown, lacks its value or takes none.</exception>
@@ -69,7 +72,8 @@ internal sealed class ArgumentNormaliser(Command root)
     {
         TypographicDash.Check(word, OptionNames());
         var next = arguments.Count > 0 ? null
-            : Command.Subcommands.FirstOrDefault(command => command.Name == word || command.Aliases.Contains(word));
+            : Command.Subcommands.FirstOrDefault(command => command.Name == word || command.Aliases.Contains(word))
+                ?? (IsEtcdctl ? EtcdctlCommand.FindAbbreviated(Command, word) : null);
         if (next is null)
         {
             arguments.Add(word);
@@ -77,7 +81,7 @@ internal sealed class ArgumentNormaliser(Command root)
         else
         {
             Command = next is Signpost signpost ? throw signpost.Refuse() : next;
-            options.Add(word);
+            options.Add(next.Name);
         }
     }
 
@@ -110,11 +114,27 @@ internal sealed class ArgumentNormaliser(Command root)
             TypographicDash.Check(next!, OptionNames());
         }
 
-        // The parser takes no empty value after an equals sign.
-        var optionValue = value ?? next!;
-        CheckUtf8(option.Name, optionValue);
-        options.AddRange(optionValue.Length > 0 ? [$"{option.Name}={optionValue}"] : [option.Name, optionValue]);
+        AddValue(option, value ?? next!);
         return value is null;
+    }
+
+    private void AddValue(Option option, string value)
+    {
+        CheckUtf8(option.Name, value);
+        var earlier = options.FindIndex(word => word.StartsWith($"{option.Name}=", StringComparison.Ordinal));
+        if (earlier >= 0 && option.Name == GlobalOptions.EndpointsName)
+        {
+            options[earlier] += $",{value}";
+            return;
+        }
+
+        if (earlier >= 0 && IsEtcdctl && option.Arity.MaximumNumberOfValues == 1)
+        {
+            options.RemoveAt(earlier);
+        }
+
+        // The parser takes no empty value after an equals sign.
+        options.AddRange(value.Length > 0 ? [$"{option.Name}={value}"] : [option.Name, value]);
     }
 
     // Options have the forms --name, --name=value, -n, -n=value and, as in kubectl and etcdctl, -nvalue.

@@ -20,5 +20,16 @@ internal sealed class EtcdctlCommand : Command
     /// </summary>
     public bool KeepsSeparator { get; init; }
 
+    /// <summary>Whether it calls a second cluster, which may have other CAs.</summary>
+    public bool HasDestination { get; init; }
+
     public Option<bool> Hexadecimal { get; } = new("--hex") { Description = "Prints keys and values as hexadecimal numbers." };
+
+    /// <summary>The only one of etcdctl's commands below a parent that begins with a word; null if there is none, or several.</summary>
+    public static Command? FindAbbreviated(Command parent, string word) =>
+        parent.Subcommands.Where(it => it.Name.StartsWith(word, StringComparison.Ordinal) && IsOfEtcdctl(it)).ToList() is [var only]
+            ? only
+            : null;
+
+    private static bool IsOfEtcdctl(Command command) => command is EtcdctlCommand || command.Subcommands.Any(IsOfEtcdctl);
 }

@@ -10,7 +10,10 @@ internal sealed class GlobalOptions
     /// <summary>The environment variable that replaces <c>--endpoints</c>.</summary>
     public const string EndpointsVariable = "PAXOS_ENDPOINTS";
 
-    public Option<string?> Endpoints { get; } = new("--endpoints")
+    /// <summary>The one option whose values add up if it is repeated.</summary>
+    public const string EndpointsName = "--endpoints";
+
+    public Option<string?> Endpoints { get; } = new(EndpointsName)
     {
         Description = $"Client nodes to try, in this order. [{EndpointsVariable}; default: {string.Join(',', Endpoint.Defaults)}]",
         HelpName = "HOST:PORT,…",
@@ -18,7 +21,10 @@ internal sealed class GlobalOptions
 
     /// <summary><c>-o</c>, which etcdctl calls <c>-w</c>. Its default depends on the command.</summary>
     public Option<OutputFormat?> Output { get; } = TypedOptions.OptionalChoice<OutputFormat>(
-        "--output", ["-o", "-w", "--write-out"], "FORMAT", "table, wide, json or yaml; etcdctl's commands: simple, table, json or fields.");
+        "--output",
+        ["-o", "-w", "--write-out"],
+        "FORMAT",
+        "table, wide, json or yaml; etcdctl's commands: simple, table, json, fields or protobuf.");
 
     /// <summary><c>--timeout</c>. Its default depends on the command.</summary>
     public Option<TimeSpan?> Timeout { get; } = TypedOptions.Duration(

@@ -10,7 +10,8 @@ namespace Paxos.Cli.CommandLine;
 /// Converts the form <c>HOST PORT COMMAND …</c> to <c>--endpoints HOST:PORT COMMAND …</c>. Errors before the command are found here,
 /// because only here it is known which form was meant.
 /// </summary>
-internal sealed class LeadingArguments(RootCommand root, GlobalOptions globals)
+/// <param name="isEtcdctl">Whether commands may be abbreviated.</param>
+internal sealed class LeadingArguments(RootCommand root, GlobalOptions globals, bool isEtcdctl = false)
 {
     // Command names from other tools, mapped to ours. The spelling-based suggestions would not find these.
     private static readonly Dictionary<string, string> Synonyms = new(StringComparer.Ordinal)
@@ -86,7 +87,8 @@ internal sealed class LeadingArguments(RootCommand root, GlobalOptions globals)
         return IsCommand(afterEndpoint[wordIndex]) ? afterEndpoint : throw UnknownCommand(afterEndpoint[wordIndex]);
     }
 
-    private bool IsCommand(string word) => root.Subcommands.Any(command => command.Name == word || command.Aliases.Contains(word));
+    private bool IsCommand(string word) => root.Subcommands.Any(command => command.Name == word || command.Aliases.Contains(word))
+        || (isEtcdctl && EtcdctlCommand.FindAbbreviated(root, word) is not null);
 
     // The first two words are HOST PORT if the second is a number, or if the third is a command and the first does not look like a misspelt
     // command.

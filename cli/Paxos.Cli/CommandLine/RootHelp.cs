@@ -16,7 +16,7 @@ internal static class RootHelp
         ("Usage and quotas", ["du", "top", "quota"]),
         ("Users and certificates", ["auth", "user", "role", "tls"]),
         ("Backups and benchmarks", ["backup", "history", "undo", "snapshot", "make-mirror", "rescue", "bench", "check"]),
-        ("Running a cluster", ["local", "swarm", "operator", "acceptors", "replica", "move-leader", "defrag"]),
+        ("Running a cluster", ["local", "swarm", "operator", "acceptors", "replica", "move-leader", "defrag", "downgrade"]),
         ("About paxosctl", ["help", "version"]),
         ("Setting up kubectl and the shell", ["plugin", "completion"]),
     ];

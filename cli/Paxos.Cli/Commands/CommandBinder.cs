@@ -27,7 +27,7 @@ internal sealed class CommandBinder(CommandEnvironment environment, GlobalOption
         command.SetAction(async (parsed, cancellationToken) =>
         {
             var format = parsed.GetValue(globals.Output) ?? OutputFormat.Table;
-            if (format is OutputFormat.Simple or OutputFormat.Fields)
+            if (format is OutputFormat.Simple or OutputFormat.Fields or OutputFormat.Protobuf)
             {
                 var formatName = format.ToString().ToLowerInvariant();
                 throw CommandFailure.Usage($"--output must be one of table, wide, json, yaml for '{command.Name}'. It is '{formatName}'.");

@@ -61,10 +61,10 @@ internal static class AlarmCommand
         },
         fields =>
         {
-            fields.AddHeader(response.Header, printer.InHexadecimal);
+            fields.AddHeader(response.Header);
             foreach (var alarm in response.Alarms)
             {
-                fields.AddId("MemberID", alarm.MemberID, printer.InHexadecimal);
+                fields.AddId("MemberID", alarm.MemberID);
                 fields.Add("AlarmType", NameOf(alarm));
                 fields.EndItem();
             }

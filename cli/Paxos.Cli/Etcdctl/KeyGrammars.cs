@@ -20,9 +20,7 @@ internal sealed class GetGrammar
     private static readonly string[] Targets = ["KEY", "VERSION", "CREATE", "MODIFY", "VALUE"];
 
     private readonly KeyRangeArguments keyRange = new("get", "Gets");
-    private readonly Option<string?> consistency = ChoiceOption(
-        "--consistency", "l|s", "l: linearizable; s: serializable, from one learner's state. [default: l]");
-
+    private readonly ConsistencyOption consistency = new();
     private readonly Option<string?> order = ChoiceOption("--order", "ASCEND|DESCEND", "The order of the results.");
     private readonly Option<string?> sortBy = ChoiceOption(
         "--sort-by", "CREATE|KEY|MODIFY|VALUE|VERSION", "The field to sort by. [default: KEY]");
@@ -31,6 +29,10 @@ internal sealed class GetGrammar
     private readonly Option<long> revision = TypedOptions.Number(
         "--rev", "The revision to read at; 0: the latest.", 0, long.MaxValue, fallback: 0);
 
+    private readonly Option<long> createdFrom = RevisionFilter("--min-create-rev", "created at or after");
+    private readonly Option<long> createdUpTo = RevisionFilter("--max-create-rev", "created at or before");
+    private readonly Option<long> changedFrom = RevisionFilter("--min-mod-rev", "last changed at or after");
+    private readonly Option<long> changedUpTo = RevisionFilter("--max-mod-rev", "last changed at or before");
     private readonly Option<bool> keysOnly = new("--keys-only") { Description = "Gets the keys without their values." };
     private readonly Option<bool> countOnly = new("--count-only") { Description = "Gets only the number of keys; with -w fields or json." };
     private readonly Option<bool> valueOnly = new("--print-value-only") { Description = "Prints the values without their keys." };
@@ -39,7 +41,7 @@ internal sealed class GetGrammar
     {
         Command = new EtcdctlCommand("get", "Gets a key or a range of keys.", showsKeys: true)
         {
-            consistency, order, sortBy, limit, revision, keysOnly, countOnly, valueOnly,
+            consistency, order, sortBy, limit, revision, createdFrom, createdUpTo, changedFrom, changedUpTo, keysOnly, countOnly, valueOnly,
         };
         keyRange.AddTo(Command);
     }
@@ -50,7 +52,6 @@ internal sealed class GetGrammar
     public RangeRequest ToRequest(ParseResult parsed)
     {
         var (key, end) = keyRange.Parse(parsed);
-        var level = parsed.GetValue(consistency) ?? "l";
         return new RangeRequest
         {
             Key = key,
@@ -59,7 +60,11 @@ internal sealed class GetGrammar
             Revision = parsed.GetValue(revision),
             KeysOnly = parsed.GetValue(keysOnly),
             CountOnly = parsed.GetValue(countOnly),
-            Serializable = level is "l" or "s" ? level == "s" : throw EtcdctlFailure.BadFeature($"unknown consistency flag \"{level}\""),
+            Serializable = consistency.IsSerializable(parsed),
+            MinCreateRevision = parsed.GetValue(createdFrom),
+            MaxCreateRevision = parsed.GetValue(createdUpTo),
+            MinModRevision = parsed.GetValue(changedFrom),
+            MaxModRevision = parsed.GetValue(changedUpTo),
             SortOrder = (Order)IndexOfChoice(Orders, parsed.GetValue(order) ?? "", "order"),
             SortTarget = (Target)IndexOfChoice(Targets, parsed.GetValue(sortBy) ?? Targets[0], "target"),
         };
@@ -80,6 +85,9 @@ internal sealed class GetGrammar
 
     private static Option<string?> ChoiceOption(string name, string words, string description) =>
         new(name) { HelpName = words, Description = description };
+
+    private static Option<long> RevisionFilter(string name, string condition) =>
+        TypedOptions.Number(name, $"Gets only keys that were {condition} this revision.", 0, long.MaxValue);
 
     private static int IndexOfChoice(string[] words, string word, string what) =>
         Array.IndexOf(words, word.ToUpperInvariant()) is >= 0 and var index
@@ -161,7 +169,11 @@ internal sealed class DelGrammar
 
     public DelGrammar()
     {
-        Command = new EtcdctlCommand("del", "Deletes a key or a range of keys.", showsKeys: true) { previousPair };
+        // Without --range etcdctl waits two seconds before it deletes up to a RANGE_END.
+        Command = new EtcdctlCommand("del", "Deletes a key or a range of keys.", showsKeys: true)
+        {
+            previousPair, new Option<bool>("--range") { Hidden = true },
+        };
         keyRange.AddTo(Command);
     }
 

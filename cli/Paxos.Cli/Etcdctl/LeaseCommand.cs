@@ -19,16 +19,17 @@ internal static class LeaseCommand
         Grant(binder), Revoke(binder), TimeToLive(binder), LeaseKeepAlive.Create(binder), List(binder),
     };
 
-    /// <summary>Converts a response to etcdctl's JSON, which has the header's fields beside the others.</summary>
-    public static JsonObject ToFlatJson(ResponseHeader header, params IEnumerable<(string Name, JsonNode? Value)> fields)
+    /// <summary>Prints a lease as etcdctl does: its JSON has the header's fields beside the others, and its protobuf only those.</summary>
+    public static void PrintFlat(
+        EtcdctlPrinter printer, ResponseHeader header, (string Name, JsonNode? Value)[] json, Action simple, Action<FieldsText> fields)
     {
         var document = GoJson.FromMessage(header);
-        foreach (var (name, value) in fields)
+        foreach (var (name, value) in json)
         {
             document[name] = value;
         }
 
-        return document;
+        printer.Print(() => document, simple, fields, message: header);
     }
 
     private static Command Grant(CommandBinder binder)
@@ -42,8 +43,10 @@ internal static class LeaseCommand
                 : throw EtcdctlFailure.BadArguments($"bad TTL: it must be a whole number of seconds, and is '{text}'");
             var response = await context.CallAsync(
                 Effect.Changes, (channel, options) => channel.Etcd.Leases.LeaseGrantAsync(request, options), cancellationToken);
-            printer.Print(
-                () => ToFlatJson(response.Header, ("ID", response.ID), ("TTL", response.TTL), ("Error", response.Error)),
+            PrintFlat(
+                printer,
+                response.Header,
+                [("ID", response.ID), ("TTL", response.TTL), ("Error", response.Error)],
                 () => printer.Output.WriteLine($"lease {LeaseId.Format(response.ID)} granted with TTL({response.TTL}s)"),
                 fields => fields.AddLease(response.Header, response.ID, response.TTL));
         });
@@ -89,11 +92,13 @@ internal static class LeaseCommand
             });
     }
 
-    private static void Print(EtcdctlPrinter printer, LeaseTimeToLiveResponse response, bool withKeys) => printer.Print(
-        () => ToFlatJson(
-            response.Header,
+    private static void Print(EtcdctlPrinter printer, LeaseTimeToLiveResponse response, bool withKeys) => PrintFlat(
+        printer,
+        response.Header,
+        [
             ("id", response.ID), ("ttl", response.TTL), ("granted-ttl", response.GrantedTTL),
-            ("keys", response.Keys.Count == 0 ? null : new JsonArray([.. response.Keys.Select(key => (JsonNode)key.ToBase64())]))),
+            ("keys", response.Keys.Count == 0 ? null : new JsonArray([.. response.Keys.Select(key => (JsonNode)key.ToBase64())])),
+        ],
         () =>
         {
             printer.Output.Write(response.GrantedTTL == 0
@@ -122,10 +127,10 @@ internal static class LeaseCommand
                 Effect.None,
                 (channel, options) => channel.Etcd.Leases.LeaseLeasesAsync(new LeaseLeasesRequest(), options),
                 cancellationToken);
-            printer.Print(
-                () => ToFlatJson(
-                    response.Header,
-                    ("leases", new JsonArray([.. response.Leases.Select(lease => new JsonObject { ["id"] = lease.ID })]))),
+            PrintFlat(
+                printer,
+                response.Header,
+                [("leases", new JsonArray([.. response.Leases.Select(lease => new JsonObject { ["id"] = lease.ID })]))],
                 () =>
                 {
                     printer.Output.WriteLine($"found {response.Leases.Count} leases");
@@ -139,7 +144,7 @@ internal static class LeaseCommand
                     fields.AddHeader(response.Header);
                     foreach (var lease in response.Leases)
                     {
-                        fields.Add("ID", lease.ID);
+                        fields.AddLeaseId("ID", lease.ID);
                     }
                 });
         });

@@ -93,8 +93,10 @@ internal static class LeaseKeepAlive
             : throw new RpcException(new Status(StatusCode.Unavailable, "the stream ended without a response"));
     }
 
-    private static void Print(EtcdctlPrinter printer, LeaseKeepAliveResponse response) => printer.Print(
-        () => LeaseCommand.ToFlatJson(response.Header, ("ID", response.ID), ("TTL", response.TTL)),
+    private static void Print(EtcdctlPrinter printer, LeaseKeepAliveResponse response) => LeaseCommand.PrintFlat(
+        printer,
+        response.Header,
+        [("ID", response.ID), ("TTL", response.TTL)],
         () => printer.Output.WriteLine($"lease {LeaseId.Format(response.ID)} keepalived with TTL({response.TTL})"),
         fields => fields.AddLease(response.Header, response.ID, response.TTL));
 }

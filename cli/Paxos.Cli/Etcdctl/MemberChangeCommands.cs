@@ -33,7 +33,7 @@ internal static class MemberChangeCommands
             CheckFormat(printer);
             var response = await context.CallAsync(
                 Effect.Changes, (channel, options) => channel.Etcd.Members.MemberAddAsync(request, options), cancellationToken);
-            Print(printer, response, response.Header, response.Member.ID, "added to");
+            Print(printer, response, response.Header, response.Member.ID, request.IsLearner ? "added as learner to" : "added to");
             if (printer.Format == OutputFormat.Simple)
             {
                 WriteVariables(printer.Output, memberName, response);
@@ -112,9 +112,11 @@ internal static class MemberChangeCommands
     private static void CheckFormat(EtcdctlPrinter printer) => printer.Reject(OutputFormat.Table, OutputFormat.Fields);
 
     private static void Print(EtcdctlPrinter printer, IMessage response, ResponseHeader header, ulong id, string action) =>
-        printer.Output.WriteLine(printer.Format == OutputFormat.Json
-            ? GoJson.FromMessage(response).ToJsonString(Printer.OneLine)
-            : $"Member {id,16:x} {action} cluster {header.ClusterId,16:x}");
+        printer.Print(
+            () => MemberCommand.ToJson(printer, response),
+            () => printer.Output.WriteLine($"Member {id,16:x} {action} cluster {header.ClusterId,16:x}"),
+            _ => { },
+            message: response);
 
     private static void WriteVariables(TextWriter output, string name, MemberAddResponse response)
     {

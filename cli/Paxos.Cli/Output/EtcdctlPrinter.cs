@@ -9,14 +9,14 @@ using Paxos.Node.Protos.Etcd;
 namespace Paxos.Cli.Output;
 
 /// <summary>Prints responses in etcdctl's formats.</summary>
-/// <param name="format">Simple, table, json or fields.</param>
+/// <param name="format">Simple, table, json, fields or protobuf.</param>
 internal sealed class EtcdctlPrinter(OutputFormat format, TextWriter output)
 {
     public OutputFormat Format => format;
 
     public TextWriter Output => output;
 
-    /// <summary>Whether the <c>simple</c> output format shows keys and values in hexadecimal.</summary>
+    /// <summary>Applies to keys and values in <c>simple</c>, to all ids in <c>fields</c>, and to members' ids in <c>json</c>.</summary>
     public bool InHexadecimal { get; init; }
 
     /// <summary>Rejects output formats that a command does not support, before it changes or waits for anything.</summary>
@@ -25,21 +25,20 @@ internal sealed class EtcdctlPrinter(OutputFormat format, TextWriter output)
     {
         if (Array.IndexOf(formats, format) >= 0)
         {
-            throw EtcdctlFailure.BadFeature($"{format.ToString().ToLowerInvariant()} not supported as output format");
+            throw Unsupported();
         }
     }
 
     /// <summary>Prints a response that has no table.</summary>
     /// <exception cref="CommandFailure">A table was requested.</exception>
     public void Print(IMessage response, Action simple, Action<FieldsText> fields) =>
-        Print(() => GoJson.FromMessage(response), simple, fields);
+        Print(() => GoJson.FromMessage(response), simple, fields, message: response);
 
-    /// <summary>Prints a response that has no table, and whose JSON differs from the message.</summary>
-    /// <exception cref="CommandFailure">A table was requested.</exception>
-    public void Print(Func<JsonNode> json, Action simple, Action<FieldsText> fields) => Print(
-        json, simple, fields, table: () => throw EtcdctlFailure.BadFeature("table not supported as output format"));
-
-    public void Print(Func<JsonNode> json, Action simple, Action<FieldsText> fields, Action table)
+    /// <summary>Prints a response whose JSON differs from the message.</summary>
+    /// <param name="table">Null if it has none.</param>
+    /// <param name="message">What the format <c>protobuf</c> prints; null if it has no such form.</param>
+    /// <exception cref="CommandFailure">It lacks the requested format.</exception>
+    public void Print(Func<JsonNode> json, Action simple, Action<FieldsText> fields, Action? table = null, IMessage? message = null)
     {
         switch (format)
         {
@@ -47,10 +46,13 @@ internal sealed class EtcdctlPrinter(OutputFormat format, TextWriter output)
                 output.WriteLine(json().ToJsonString(Printer.OneLine));
                 break;
             case OutputFormat.Fields:
-                fields(new FieldsText(output));
+                fields(new FieldsText(output, InHexadecimal));
                 break;
             case OutputFormat.Table:
-                table();
+                (table ?? throw Unsupported())();
+                break;
+            case OutputFormat.Protobuf:
+                Write((message ?? throw Unsupported()).ToByteArray());
                 break;
             default:
                 simple();
@@ -83,6 +85,12 @@ internal sealed class EtcdctlPrinter(OutputFormat format, TextWriter output)
     /// <summary>Writes bytes unchanged, and ends the line.</summary>
     public void WriteRaw(ReadOnlySpan<byte> bytes)
     {
+        Write(bytes);
+        output.WriteLine();
+    }
+
+    private void Write(ReadOnlySpan<byte> bytes)
+    {
         if (output is StreamWriter writer)
         {
             writer.Flush();
@@ -92,13 +100,15 @@ internal sealed class EtcdctlPrinter(OutputFormat format, TextWriter output)
         {
             output.Write(Encoding.UTF8.GetString(bytes));
         }
-
-        output.WriteLine();
     }
+
+    private EtcdctlFailure Unsupported() =>
+        EtcdctlFailure.BadFeature($"{format.ToString().ToLowerInvariant()} not supported as output format");
 }
 
 /// <summary>The format <c>fields</c>: lines with a quoted name and a value.</summary>
-internal sealed class FieldsText(TextWriter output)
+/// <param name="inHexadecimal">Applies to the ids of clusters, members and leases.</param>
+internal sealed class FieldsText(TextWriter output, bool inHexadecimal)
 {
     /// <summary>Adds a value without quotes.</summary>
     public void Add(string name, object value) => output.WriteLine($"\"{name}\" : {(value is bool flag ? GoText.Boolean(flag) : value)}");
@@ -109,14 +119,20 @@ internal sealed class FieldsText(TextWriter output)
     /// <summary>Adds quoted bytes.</summary>
     public void AddText(string name, ByteString value) => Add(name, GoText.Quote(value.Span));
 
-    public void AddId(string name, ulong id, bool inHexadecimal) => Add(name, inHexadecimal ? $"{id:x}" : $"{id}");
+    public void AddId(string name, ulong id) => Add(name, inHexadecimal ? $"{id:x}" : $"{id}");
 
-    /// <summary>Adds the header's fields; a response within a transaction only has a revision.</summary>
-    public void AddHeader(ResponseHeader? header, bool inHexadecimal = false)
+    public void AddLeaseId(string name, long id) => Add(name, inHexadecimal ? $"{id:x16}" : $"{id}");
+
+    /// <summary>Adds the header's fields; a response within a transaction has only a revision, and a list of members none.</summary>
+    public void AddHeader(ResponseHeader? header)
     {
-        AddId("ClusterID", header?.ClusterId ?? 0, inHexadecimal);
-        AddId("MemberID", header?.MemberId ?? 0, inHexadecimal);
-        Add("Revision", header?.Revision ?? 0);
+        AddId("ClusterID", header?.ClusterId ?? 0);
+        AddId("MemberID", header?.MemberId ?? 0);
+        if (header is { Revision: > 0 })
+        {
+            Add("Revision", header.Revision);
+        }
+
         Add("RaftTerm", header?.RaftTerm ?? 0);
     }
 
@@ -131,14 +147,14 @@ internal sealed class FieldsText(TextWriter output)
             Add($"{prefix}ModRevision", pair.ModRevision);
             Add($"{prefix}Version", pair.Version);
             AddText($"{prefix}Value", pair.Value);
-            Add($"{prefix}Lease", pair.Lease);
+            AddLeaseId($"{prefix}Lease", pair.Lease);
         }
     }
 
     public void AddLease(ResponseHeader header, long id, long timeToLive)
     {
         AddHeader(header);
-        Add("ID", id);
+        AddLeaseId("ID", id);
         Add("TTL", timeToLive);
     }
 

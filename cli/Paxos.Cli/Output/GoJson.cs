@@ -34,10 +34,7 @@ internal static class GoJson
     {
         if (oneof.Accessor.GetCaseFieldDescriptor(message) == field)
         {
-            document[ToPascalCase(oneof.Name)] = new JsonObject
-            {
-                [ToPascalCase(field.Name)] = FromMessage((IMessage)field.Accessor.GetValue(message)),
-            };
+            document[ToPascalCase(oneof.Name)] = new JsonObject { [field.Name] = FromMessage((IMessage)field.Accessor.GetValue(message)) };
         }
     }
 

@@ -85,4 +85,7 @@ internal enum OutputFormat
 
     /// <summary>etcdctl's lines with names and values.</summary>
     Fields,
+
+    /// <summary>The response as it came over the wire.</summary>
+    Protobuf,
 }

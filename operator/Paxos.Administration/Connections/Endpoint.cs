@@ -34,10 +34,13 @@ public readonly record struct Endpoint(string Host, int Port)
 
     public Uri Uri => new UriBuilder(UsesTls ? Uri.UriSchemeHttps : Uri.UriSchemeHttp, Host, Port).Uri;
 
-    /// <summary>Parses a list <c>HOST:PORT,HOST:PORT</c>.</summary>
-    /// <exception cref="CommandFailure">Usage: an entry is invalid.</exception>
+    /// <summary>Parses a list <c>HOST:PORT,HOST:PORT</c>. Empty entries, as a script's loop leaves them, are skipped.</summary>
+    /// <exception cref="CommandFailure">Usage: an entry is invalid, or there is none.</exception>
     public static IReadOnlyList<Endpoint> ParseList(string text, ClientSettings? settings = null) =>
-        [.. text.Split(',').Select(part => Parse(part) with { Settings = settings ?? ClientSettings.None })];
+    [
+        .. text.Split(',', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries).DefaultIfEmpty(text)
+            .Select(part => Parse(part) with { Settings = settings ?? ClientSettings.None }),
+    ];
 
     /// <exception cref="CommandFailure">Usage: the host or the port is invalid.</exception>
     public static Endpoint Parse(string host, string port)

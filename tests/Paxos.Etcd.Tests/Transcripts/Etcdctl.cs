@@ -4,15 +4,23 @@ using Paxos.Processes;
 
 namespace Paxos.Etcd.Tests.Transcripts;
 
-/// <summary>Debian's etcdctl.</summary>
-internal sealed class Etcdctl : IProgram
+/// <summary>A real etcdctl.</summary>
+/// <param name="path">Null for Debian's.</param>
+internal sealed class Etcdctl(string? path = null) : IProgram
 {
     private const int SigInterrupt = 2;
+
+    /// <summary>What paxosctl is compared with: the program in <c>REFERENCE_ETCDCTL</c>, of any version, or Debian's.</summary>
+    public static Etcdctl Reference { get; } = new(Environment.GetEnvironmentVariable("REFERENCE_ETCDCTL") is [_, ..] named ? named : null);
+
+    /// <summary>Such as 3.5.</summary>
+    public async Task<Version> ReadVersionAsync() =>
+        Version.Parse((await RunAsync(["version"], "", lines: null)).Output.TrimEnd().Split(' ')[^1]);
 
     /// <inheritdoc/>
     public async Task<Outcome> RunAsync(IReadOnlyList<string> arguments, string input, int? lines)
     {
-        using var process = Process.Start(new ProcessStartInfo(EtcdPrograms.Client, arguments)
+        using var process = Process.Start(new ProcessStartInfo(path ?? EtcdPrograms.Client, arguments)
         {
             RedirectStandardInput = true,
             RedirectStandardOutput = true,

@@ -4,7 +4,8 @@ using Paxos.Cli.Streams;
 namespace Paxos.Etcd.Tests.Transcripts;
 
 /// <summary>Our paxosctl, within the tests' process.</summary>
-internal sealed class PaxosctlProgram : IProgram
+/// <param name="name">What it is called as.</param>
+internal sealed class PaxosctlProgram(string name = "paxosctl") : IProgram
 {
     /// <inheritdoc/>
     public async Task<Outcome> RunAsync(IReadOnlyList<string> arguments, string input, int? lines)
@@ -18,6 +19,7 @@ internal sealed class PaxosctlProgram : IProgram
             Output = output,
             Error = error,
             ReadVariable = _ => null,
+            ProgramPath = name,
         };
 
         // A busy machine may need more than the default of five seconds.

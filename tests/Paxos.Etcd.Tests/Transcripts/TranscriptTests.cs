@@ -61,8 +61,13 @@ public sealed partial class TranscriptTests
     {
         await using var first = await LoginTests.StartEtcdAsync();
         await using var second = await LoginTests.StartEtcdAsync();
+        var version = await Etcdctl.Reference.ReadVersionAsync();
 
-        await CompareAsync(topic, (new Etcdctl(), first.Endpoint), (new PaxosctlProgram(), second.Endpoint), WithoutOwnWords);
+        await CompareAsync(
+            topic,
+            (new SharedForms(Etcdctl.Reference, version), first.Endpoint),
+            (new SharedForms(new PaxosctlProgram(), version), second.Endpoint),
+            WithoutOwnWords);
     }
 
     private static async Task CompareAsync(
@@ -86,8 +91,8 @@ public sealed partial class TranscriptTests
     // Each program has its own messages for a wrong command. The server's message and the exit code must be the same.
     private static string WithoutOwnWords(string transcript) => Error().Replace(Additions().Replace(transcript, ""), "Error: $1");
 
-    // etcdctl 3.4 does not print the time of a defragmentation, nor any warning.
-    [GeneratedRegex(@"(?<=\])\. took .*|paxosctl: warning: .*\n")]
+    // etcdctl 3.4 does not print the time of a defragmentation, nor any warning. Later ones warn before they delete a range.
+    [GeneratedRegex(@"(?<=\])\. took .*|(paxosctl: warning: |In etcd v3.6, the operation will be suspended|Warning: Keys between).*\n")]
     private static partial Regex Additions();
 
     [GeneratedRegex(@"\bid\d+\b")]

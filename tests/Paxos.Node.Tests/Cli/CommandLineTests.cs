@@ -71,7 +71,8 @@ public sealed class CommandLineTests
     [InlineData("--timeout must be a duration above zero", "--timeout", "0s", "read")]
     [InlineData("It is 'soon'.", "--timeout", "soon", "read")]
     [InlineData(
-        "--output must be one of table, wide, json, yaml, simple, fields. It is 'jso'. Did you mean 'json'?", "-o", "jso", "read")]
+        "--output must be one of table, wide, json, yaml, simple, fields, protobuf. It is 'jso'. Did you mean 'json'?",
+        "-o", "jso", "read")]
     [InlineData("--limit must be a whole number from 0 to 2147483647. It is '-1'.", "read", "--limit", "-1")]
     [InlineData("--from must be a whole number", "read", "--from", "x")]
     [InlineData(

@@ -42,7 +42,7 @@ internal static class EndpointCommand
         if (!wholeCluster)
         {
             var endpoints = await context.FindEndpointsAsync(cancellationToken);
-            return [.. endpoints.Select(endpoint => new EndpointTarget(endpoint.ToString(), endpoint))];
+            return [.. endpoints.Select(it => new EndpointTarget(it.Scheme == Uri.UriSchemeHttp ? $"http://{it}" : $"{it}", it))];
         }
 
         var members = await MemberCommand.ListAsync(context, cancellationToken);

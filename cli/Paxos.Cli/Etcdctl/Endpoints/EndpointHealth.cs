@@ -25,9 +25,7 @@ internal static class EndpointHealth
         var rows = checks.Select(check => new[] { check.Endpoint, GoText.Boolean(check.Error.Length == 0), check.Took, check.Error });
         printer.Print(
             () => new JsonArray([.. checks.Select(ToJson)]),
-            () => Array.ForEach(checks, check => printer.Output.WriteLine(check.Error.Length == 0
-                ? $"{check.Endpoint} is healthy: successfully committed proposal: took = {check.Took}"
-                : $"{check.Endpoint} is unhealthy: failed to commit proposal: {check.Error}")),
+            () => Array.ForEach(checks, check => WriteSimple(context, printer, check)),
             fields => Array.ForEach(checks, check => Add(fields, check)),
             () => FramedTable.Write(printer.Output, Titles, [.. rows]));
         if (Array.Exists(checks, check => check.Error.Length > 0))
@@ -47,7 +45,7 @@ internal static class EndpointHealth
             var took = GoText.Duration(clock.Elapsed);
             var alarms = await connection.CallAsync(
                 Effect.None, (channel, options) => channel.Etcd.Maintenance.AlarmAsync(new AlarmRequest(), options), cancellationToken);
-            var alarmNames = string.Join(", ", alarms.Alarms.Select(alarm => alarm.Alarm.ToString().ToUpperInvariant()));
+            var alarmNames = string.Concat(alarms.Alarms.Select(alarm => $"{alarm.Alarm.ToString().ToUpperInvariant()} "));
             return new Check(endpoint.Name, took, alarmNames.Length == 0 ? "" : $"Active Alarm(s): {alarmNames}");
         }
         catch (CommandFailure failure)
@@ -66,6 +64,19 @@ internal static class EndpointHealth
         catch (RpcException exception) when (exception.StatusCode == StatusCode.PermissionDenied)
         {
             return null;
+        }
+    }
+
+    // Scripts count the healthy endpoints by the lines of standard output, or look there for "healthy", which "unhealthy" contains.
+    private static void WriteSimple(CommandContext context, EtcdctlPrinter printer, Check check)
+    {
+        if (check.Error.Length == 0)
+        {
+            printer.WriteLine($"{check.Endpoint} is healthy: successfully committed proposal: took = {check.Took}");
+        }
+        else
+        {
+            context.WriteError($"{check.Endpoint} is unhealthy: failed to commit proposal: {check.Error}");
         }
     }
 

@@ -17,20 +17,29 @@ internal static class EndpointStatus
     public static EndpointQuery<StatusResponse> StatusQuery { get; } = new(
         "status",
         "Status",
-        ["ENDPOINT", "ID", "VERSION", "DB SIZE", "IS LEADER", "IS LEARNER", "RAFT TERM", "RAFT INDEX", "RAFT APPLIED INDEX", "ERRORS"],
+        [
+            "ENDPOINT", "ID", "VERSION", "STORAGE VERSION", "DB SIZE", "IN USE", "PERCENTAGE NOT IN USE", "QUOTA", "IS LEADER",
+            "IS LEARNER", "RAFT TERM", "RAFT INDEX", "RAFT APPLIED INDEX", "ERRORS", "DOWNGRADE TARGET VERSION", "DOWNGRADE ENABLED",
+        ],
         (channel, options) => channel.Etcd.Maintenance.StatusAsync(new StatusRequest(), options),
         (endpoint, status) =>
         [
             endpoint,
             status.Header.MemberId.ToString("x", CultureInfo.InvariantCulture),
             status.Version,
+            status.StorageVersion,
             GoText.Size(status.DbSize),
+            GoText.Size(status.DbSizeInUse),
+            $"{100 - (status.DbSizeInUse * 100 / Math.Max(1, status.DbSize))}%",
+            GoText.Size(status.DbSizeQuota),
             GoText.Boolean(status.Leader == status.Header.MemberId),
             GoText.Boolean(status.IsLearner),
             status.RaftTerm.ToString(CultureInfo.InvariantCulture),
             status.RaftIndex.ToString(CultureInfo.InvariantCulture),
             status.RaftAppliedIndex.ToString(CultureInfo.InvariantCulture),
             string.Join(", ", status.Errors),
+            status.DowngradeInfo?.TargetVersion ?? "",
+            GoText.Boolean(status.DowngradeInfo?.Enabled ?? false),
         ],
         AddFields);
 
@@ -38,14 +47,15 @@ internal static class EndpointStatus
     public static EndpointQuery<HashKVResponse> HashQuery(long revision) => new(
         "hash",
         "HashKV",
-        ["ENDPOINT", "HASH"],
+        ["ENDPOINT", "HASH", "HASH REVISION"],
         (channel, options) => channel.Etcd.Maintenance.HashKVAsync(new HashKVRequest { Revision = revision }, options),
-        (endpoint, response) => [endpoint, response.Hash.ToString(CultureInfo.InvariantCulture)],
+        (endpoint, response) => [endpoint, $"{response.Hash}", $"{response.HashRevision}"],
         (fields, endpoint, response) =>
         {
             fields.AddHeader(response.Header);
             fields.AddText("Endpoint", endpoint);
             fields.Add("Hash", response.Hash);
+            fields.Add("HashRevision", response.HashRevision);
             fields.EndItem();
         });
 
@@ -53,7 +63,10 @@ internal static class EndpointStatus
     {
         fields.AddHeader(status.Header);
         fields.AddText("Version", status.Version);
+        fields.AddText("StorageVersion", status.StorageVersion);
         fields.Add("DBSize", status.DbSize);
+        fields.Add("DBSizeInUse", status.DbSizeInUse);
+        fields.Add("DBSizeQuota", status.DbSizeQuota);
         fields.Add("Leader", status.Leader);
         fields.Add("IsLearner", status.IsLearner);
         fields.Add("RaftIndex", status.RaftIndex);
@@ -61,6 +74,8 @@ internal static class EndpointStatus
         fields.Add("RaftAppliedIndex", status.RaftAppliedIndex);
         fields.Add("Errors", $"[{string.Join(' ', status.Errors)}]");
         fields.AddText("Endpoint", endpoint);
+        fields.AddText("DowngradeTargetVersion", status.DowngradeInfo?.TargetVersion ?? "");
+        fields.Add("DowngradeEnabled", status.DowngradeInfo?.Enabled ?? false);
         fields.EndItem();
     }
 }

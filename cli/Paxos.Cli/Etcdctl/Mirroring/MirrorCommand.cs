@@ -27,7 +27,9 @@ internal static class MirrorCommand
             "--max-txn-ops", "The maximum number of operations per transaction at the destination.", 1, int.MaxValue, fallback: 128);
         var command = new EtcdctlCommand("make-mirror", "Copies keys to another cluster, and then their changes until Ctrl-C.")
         {
-            destination, prefix, replacement, strip, revision, maxOperations,
+            HasDestination = true,
+            Arguments = { destination },
+            Options = { prefix, replacement, strip, revision, maxOperations },
         };
         var security = SecurityOptions.AddForDestination(command);
         return binder.Bind(command, async (parsed, context, printer, cancellationToken) =>

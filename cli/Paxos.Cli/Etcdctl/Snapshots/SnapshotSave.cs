@@ -37,8 +37,8 @@ internal static class SnapshotSave
 
             if (OutputPath.FindReplaceable(path) is { } replaceable)
             {
-                await SaveAsync(replaceable, context, open, cancellationToken);
-                printer.Output.WriteLine($"Snapshot saved at {path}");
+                var version = await SaveAsync(replaceable, context, open, cancellationToken);
+                printer.Output.WriteLine($"Snapshot saved at {path}{(version.Length > 0 ? $"\nServer version {version}" : "")}");
                 return;
             }
 
@@ -50,15 +50,17 @@ internal static class SnapshotSave
 
     /// <param name="path">A regular file, or a new name.</param>
     /// <param name="open">Begins the call that sends the snapshot.</param>
-    public static async Task SaveAsync(string path, CommandContext context, OpenSnapshot open, CancellationToken cancellationToken)
+    /// <returns>The version of the server's storage; empty before etcd 3.6.</returns>
+    public static async Task<string> SaveAsync(string path, CommandContext context, OpenSnapshot open, CancellationToken cancellationToken)
     {
         var partPath = $"{path}.part";
         try
         {
             TryDelete(partPath);
-            await context.RunAsync(Effect.None, (channel, _) => WritePartAsync(channel), cancellationToken);
+            var version = await context.RunAsync(Effect.None, (channel, _) => WritePartAsync(channel), cancellationToken);
             File.Move(partPath, path, overwrite: true);
             DiskSync.SyncName(path);
+            return version;
         }
         catch (Exception exception) when (exception is IOException or UnauthorizedAccessException)
         {
@@ -69,12 +71,12 @@ internal static class SnapshotSave
             TryDelete(partPath);
         }
 
-        async Task<bool> WritePartAsync(EndpointChannel channel)
+        async Task<string> WritePartAsync(EndpointChannel channel)
         {
             await using var output = SnapshotFile.CreatePrivate(partPath);
-            await FetchAsync(open(channel), part => output.WriteAsync(part, cancellationToken), context, cancellationToken);
+            var version = await FetchAsync(open(channel), part => output.WriteAsync(part, cancellationToken), context, cancellationToken);
             output.Sync();
-            return true;
+            return version;
         }
     }
 
@@ -120,7 +122,7 @@ internal static class SnapshotSave
     }
 
     // The last 32 bytes are held back until they prove to be the hash of the others, so that no reader takes a wrong file for whole.
-    private static async Task FetchAsync(
+    private static async Task<string> FetchAsync(
         AsyncServerStreamingCall<SnapshotResponse> opened,
         Func<ReadOnlyMemory<byte>, ValueTask> write,
         CommandContext context,
@@ -128,7 +130,7 @@ internal static class SnapshotSave
     {
         using var call = opened;
         using var hash = IncrementalHash.CreateHash(HashAlgorithmName.SHA256);
-        var (held, bytes) = (ReadOnlyMemory<byte>.Empty, 0L);
+        var (held, bytes, version) = (ReadOnlyMemory<byte>.Empty, 0L, "");
         using var progress = new SlowProgress(context.Environment, () => $"{GoText.Size(bytes)} so far");
         await foreach (var response in call.ResponseStream.ReadAllAsync(cancellationToken))
         {
@@ -136,6 +138,7 @@ internal static class SnapshotSave
             var content = received.AsMemory(0, Math.Max(0, received.Length - SHA256.HashSizeInBytes));
             held = received.AsMemory(content.Length);
             bytes += response.Blob.Length;
+            version = response.Version;
             hash.AppendData(content.Span);
             await write(content);
             progress.Update();
@@ -147,6 +150,7 @@ internal static class SnapshotSave
         }
 
         await write(held);
+        return version;
     }
 
     private static void TryDelete(string partPath)

@@ -40,7 +40,7 @@ internal sealed record AuthCalls(ParseResult Parsed, CommandContext Context, Etc
         () => lines.ToList().ForEach(line => Printer.WriteRaw(ByteText.Encode(line).Span)),
         fields =>
         {
-            fields.AddHeader((ResponseHeader?)response.Descriptor.Fields[1].Accessor.GetValue(response), Printer.InHexadecimal);
+            fields.AddHeader((ResponseHeader?)response.Descriptor.Fields[1].Accessor.GetValue(response));
             addFields(fields);
         });
 

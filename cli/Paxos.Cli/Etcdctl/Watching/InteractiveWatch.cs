@@ -118,7 +118,9 @@ internal sealed class InteractiveWatch(CommandContext context, EtcdctlPrinter pr
         {
             using var watchContext = context.Fork();
             await watch.FollowAsync(
-                watchContext, response => WatchOutput.ReportAsync(printer, response, command, cancellationToken), cancellationToken);
+                watchContext,
+                response => WatchOutput.ReportAsync(context, printer, response, command, cancellationToken),
+                cancellationToken);
         }
     }
 

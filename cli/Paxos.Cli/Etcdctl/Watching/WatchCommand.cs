@@ -37,7 +37,7 @@ internal static class WatchCommand
                 async token =>
                 {
                     await new ResumingWatch(request).FollowAsync(
-                        context, response => WatchOutput.ReportAsync(printer, response, command, token), token);
+                        context, response => WatchOutput.ReportAsync(context, printer, response, command, token), token);
                     throw new EtcdctlFailure(EtcdctlExitCode.Interrupted, "watch is canceled by the server");
                 },
                 cancellationToken);

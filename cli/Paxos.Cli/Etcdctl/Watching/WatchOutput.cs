@@ -1,4 +1,5 @@
 using System.Text.Json.Nodes;
+using Paxos.Cli.Commands;
 using Paxos.Cli.Output;
 using Paxos.Node.Protos.Etcd;
 
@@ -9,12 +10,12 @@ internal static class WatchOutput
 {
     /// <returns>Whether the watch continues.</returns>
     public static async Task<bool> ReportAsync(
-        EtcdctlPrinter printer, WatchResponse response, ChildCommand? command, CancellationToken cancellationToken)
+        CommandContext context, EtcdctlPrinter printer, WatchResponse response, ChildCommand? command, CancellationToken cancellationToken)
     {
         // Interactive watches share the printer.
         lock (printer)
         {
-            Print(printer, response);
+            Print(context, printer, response);
         }
 
         if (command is not null)
@@ -36,22 +37,21 @@ internal static class WatchOutput
         ("ETCD_WATCH_VALUE", GoText.Quote(change.Kv.Value.Span)),
     ];
 
-    private static void Print(EtcdctlPrinter printer, WatchResponse response)
+    private static void Print(CommandContext context, EtcdctlPrinter printer, WatchResponse response)
     {
         if (response.Canceled)
         {
-            printer.Output.WriteLine($"watch was canceled ({ResumingWatch.CancelReason(response)})");
+            context.WriteError($"watch was canceled ({ResumingWatch.CancelReason(response)})");
         }
-        else if (response.Events.Count > 0)
+        else if (response is { Events.Count: 0, Created: false })
         {
-            printer.Print(() => ToJson(response), () => Write(printer, response), fields => Add(fields, response));
-        }
-        else if (!response.Created)
-        {
-            printer.Output.WriteLine($"progress notify: {response.Header.Revision}");
+            printer.WriteLine($"progress notify: {response.Header.Revision}");
         }
 
-        printer.Output.Flush();
+        if (!response.Created)
+        {
+            printer.Print(() => ToJson(response), () => Write(printer, response), fields => Add(fields, response), message: response);
+        }
     }
 
     private static JsonObject ToJson(WatchResponse response) => new()
@@ -61,6 +61,7 @@ internal static class WatchOutput
         ["CompactRevision"] = response.CompactRevision,
         ["Canceled"] = response.Canceled,
         ["Created"] = response.Created,
+        ["CancelReason"] = response.CancelReason,
     };
 
     private static void Write(EtcdctlPrinter printer, WatchResponse response)
