@@ -33,6 +33,7 @@ var environment = new CommandEnvironment
     ProgramPath = start.ProgramPath,
     ErrorIsTerminal = DescriptorCalls.IsTerminal(DescriptorCalls.Error),
     Columns = DescriptorCalls.Columns(DescriptorCalls.Output),
+    SkipSystemCas = SystemCas.Skip,
     ReadVariable = Environment.GetEnvironmentVariable,
 };
 return await new Paxosctl(environment).RunAsync(start.Arguments, interrupt.Token);

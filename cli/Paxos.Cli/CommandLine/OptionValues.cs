@@ -7,6 +7,9 @@ namespace Paxos.Cli.CommandLine;
 /// <param name="readVariable">Null if environment variables do not apply.</param>
 internal sealed class OptionValues(ParseResult parsed, Func<string, string?>? readVariable = null)
 {
+    /// <summary>Whether the command is known to call no other servers than its endpoints.</summary>
+    public bool CallsOnlyEndpoints => parsed.CommandResult.Command is EtcdctlCommand { HasDestination: false };
+
     /// <summary>The option or the variable that gives the value, for messages.</summary>
     public string SourceOf(Option option) => ReadVariable(option) is null ? EtcdctlName(option) : VariableOf(option);
 

@@ -77,6 +77,12 @@ internal sealed class SecurityOptions
         var trustedCas = Read(authority, defaults?.Authority);
         var clientCert = Read(certificate, identity?.Certificate);
         var skipsVerify = values.IsSet(skipVerification);
+        if ((trustedCas is not null || skipsVerify) && values.CallsOnlyEndpoints)
+        {
+            TlsMaterial.RequireOpenSsl();
+            environment.SkipSystemCas();
+        }
+
         var tls = (trustedCas ?? clientCert) is null && !skipsVerify && values.IsSet(plaintext)
             ? null
             : new ClientTls(trustedCas, clientCert, Read(key, identity?.Key)) { SkipsVerification = skipsVerify, OptionPrefix = prefix };

@@ -31,6 +31,9 @@ internal sealed class CommandEnvironment : IReporter
     /// <summary>The path or name that the program was called by. A link with another name turns it into a kubectl plugin.</summary>
     public string ProgramPath { get; init; } = "paxosctl";
 
+    /// <summary>Called if the command will need none of the system's CAs. Only a process that runs one command may act on that.</summary>
+    public Action SkipSystemCas { get; init; } = () => { };
+
     public TimeProvider Time { get; init; } = TimeProvider.System;
 
     /// <summary>Returns the value of an environment variable; null if it is not set.</summary>
