@@ -122,7 +122,7 @@ public sealed class NodeSettingTests
                 "client-ports",
                 "advertise-client-urls", "peer-port", "grpc-keepalive-interval", "grpc-keepalive-timeout", "cluster-id", "join-only",
                 "trim-with-fewer-copies", "preferred-leaders", "memory-mebibytes", "value-cache-mebibytes",
-                "warning-unary-request-duration",
+                "warning-unary-request-duration", "volume-stamp", "stamps",
                 .. ArchiveSettings.All.Select(setting => setting.Name),
                 .. ReplicaSettings.All.Select(setting => setting.Name),
                 "insecure", "tls-folder",
