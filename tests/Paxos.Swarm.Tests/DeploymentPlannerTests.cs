@@ -1,4 +1,5 @@
 using Paxos.Administration.Failures;
+using Paxos.Deployment;
 using Paxos.Deployment.Resource;
 using Paxos.Deployment.Validation;
 using Paxos.Swarm.Rollout.Planning;
@@ -115,6 +116,28 @@ public sealed class DeploymentPlannerTests
         Assert.Null(TryDeploy(On("563", "56")));
 
         Assert.Equal(store, swarm.Serving);
+    }
+
+    [Theory]
+    [InlineData("123", typeof(SetUsers))]
+    [InlineData("563", typeof(ChangeServices))]
+    public void Users_are_set_first_unless_renamed_hosts_are_about_to_stop_the_store(string hosts, Type first)
+    {
+        Start(Closed("123", "1"));
+        swarm.Rename("n1", $"n{hosts[0]}");
+        swarm.Rename("n2", $"n{hosts[1]}");
+        swarm.Unasked = new(Fact.Yes, "Swarm has not stopped the nodes yet");
+
+        Assert.Null(TryDeploy(Closed(hosts, "2")));
+
+        Assert.IsType(first, swarm.FirstChange);
+
+        static PaxosCluster Closed(string names, string label)
+        {
+            var cluster = WithTls(On(names, names[..2]));
+            var template = cluster.Spec.PodTemplate with { Labels = new Dictionary<string, string> { ["edit"] = label } };
+            return cluster with { Spec = cluster.Spec with { Auth = new() { Enabled = true }, PodTemplate = template } };
+        }
     }
 
     [Fact]

@@ -39,6 +39,9 @@ internal sealed class SimulatedSwarm(NodeLayout layout = NodeLayout.Separate)
     /// <summary>The store that serves; null if none does.</summary>
     public string? Serving => Led is { } store && Running(NodeNames.Learner).Any(plan => StoreIn(plan) == store) ? store : null;
 
+    /// <summary>What the last deployment has changed first: services or users.</summary>
+    public DeploymentStep? FirstChange { get; private set; }
+
     /// <summary>Whether the store has authentication on.</summary>
     public bool HasUsers { get; private set; }
 
@@ -134,6 +137,7 @@ internal sealed class SimulatedSwarm(NodeLayout layout = NodeLayout.Separate)
         var security = Record.Security;
         Record = Record with { Security = plan.Steps.OfType<SaveRecord>().Single().Former ?? security };
         var changes = plan.Steps.Where(step => step is ChangeServices or StartFromSnapshot or SetUsers).ToList();
+        FirstChange = changes[0];
         changes.Take(changesMax).ToList().ForEach(step => Take(step, difference.Stack, planner.Cluster.Spec.Auth));
         if (Observe().Successors.Count > 0 && changes.Count <= changesMax)
         {

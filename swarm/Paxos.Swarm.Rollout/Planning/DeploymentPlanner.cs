@@ -264,9 +264,12 @@ internal sealed class DeploymentPlanner
             yield return new ChangeServices(stages[0], ["Start every node with the setting insecure."], Interim);
         }
 
-        // A revoked password must not wait for restarts, which wait for every host.
+        // A revoked password must not wait for restarts, which wait for every host. But Swarm is about to stop the nodes of a host that
+        // was renamed, and if the store stops with them, only the change of the services brings it back.
+        var keepsServing = observed.Serves.IsYes
+            && HostFailures.AreEnough(Kept, service => !service.HasDisk || observed.Hosts.HolderOf(service.Constraints) is not null);
         var mustMove = ServiceTls.MustMove(stages, Stage);
-        var isUrgent = observed.Serves.IsYes && difference.Restarted.Count > 0 && !mustMove && !options.Renews;
+        var isUrgent = keepsServing && difference.Restarted.Count > 0 && !mustMove && !options.Renews;
         if (DisablesUsers || (isUrgent && former?.Auth.Enabled == true))
         {
             yield return PlanUsers();
