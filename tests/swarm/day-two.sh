@@ -187,7 +187,7 @@ forgets_record() {
 
 takes_recovery_back() {
   local last
-  last=$(docker service inspect orders_acceptor1 | grep -oPm 1 'acceptor1-\Krecovery\d+') && removes_nodes \
+  last=$(volume_of orders_acceptor1 | grep -oP 'acceptor1-\Krecovery\d+') && removes_nodes \
     && says "--volumes $last" orders recover --empty --yes && [[ -z $(call get /checkout/after) ]] && forgets_record \
     && says 'chosen last' orders deploy && [[ -z $(call get /checkout/after) ]] && removes_nodes \
     && orders recover --volumes "$last" --yes \

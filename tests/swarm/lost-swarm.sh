@@ -41,10 +41,6 @@ has_colour() {
   [[ $(call get colour --print-value-only) == "$1" ]]
 }
 
-volume_of() {
-  docker service inspect --format '{{(index .Spec.TaskTemplate.ContainerSpec.Mounts 0).Source}}' "${STACK}_$1"
-}
-
 removes_stack() {
   local number
   remove_stack "$STACK" || return 1
@@ -93,11 +89,11 @@ recovers_empty() {
 }
 
 readmits_acceptor() {
-  call acceptors remove acceptor2 --wait-complete && stack deploy && volume_of acceptor2 | grep -e -epoch | tee "$work/volume"
+  call acceptors remove acceptor2 --wait-complete && stack deploy && volume_of "${STACK}_acceptor2" | grep -e -epoch | tee "$work/volume"
 }
 
 comes_back_whole() {
-  says 'chosen last' stack deploy && has_colour green && nothing_lost && volume_of acceptor2 | diff - "$work/volume"
+  says 'chosen last' stack deploy && has_colour green && nothing_lost && volume_of "${STACK}_acceptor2" | diff - "$work/volume"
 }
 
 has_refused() {
@@ -136,7 +132,7 @@ renames_hosts() {
   for number in 3 4; do
     nsenter --target "$(< "$work/host$number/pid")" --uts hostname "renamed$number" || return 1
   done
-  within 90 docker node inspect renamed3 renamed4 > /dev/null && hosts=host2,renamed3,renamed4 && stack deploy --tls-folder "$TLS" \
+  within 90 docker node inspect renamed3 renamed4 > /dev/null 2>&1 && hosts=host2,renamed3,renamed4 && stack deploy --tls-folder "$TLS" \
     && has_colour blue
 }
 

@@ -145,6 +145,11 @@ container() {
   docker ps --quiet --filter "label=com.docker.swarm.service.name=${STACK}_$1"
 }
 
+# Argument: a service.
+volume_of() {
+  docker service inspect --format '{{(index .Spec.TaskTemplate.ContainerSpec.Mounts 0).Source}}' "$1"
+}
+
 delete_volume() {
   docker ps --all --quiet --filter "volume=$1" | xargs --no-run-if-empty docker rm && docker volume rm "$1"
 }
