@@ -17,6 +17,9 @@ internal sealed partial class Catalogue
     // It starts etcd itself, and no node of this store.
     private const string WayBackToEtcd = "manifests/back-to-etcd/etcd.yaml";
 
+    // It runs the node's program only to verify an archive, which opens no port.
+    private const string Monitoring = "swarm/monitoring/stack.yml";
+
     private static readonly string[] SampleFolders = ["manifests", "manifests/samples", "samples/control-plane", "swarm"];
     private static readonly string[] PageFolders = ["docs", "charts", "build/archive", "samples"];
 
@@ -149,7 +152,8 @@ internal sealed partial class Catalogue
         {
             found[stack] = found[$"{resource} on Swarm"];
         }
-        else if (words is not ["kubectl", "apply", "-f", WayBackToEtcd] && !UsesOnlyFiles(page, command))
+        else if (words is not (["kubectl", "apply", "-f", WayBackToEtcd] or ["docker", "stack", "deploy", _, Monitoring, _])
+            && !UsesOnlyFiles(page, command))
         {
             AddUnknown($"{page}: {command}");
         }

@@ -60,10 +60,14 @@ internal static partial class Containers
             return null;
         }
 
+        // A file in it makes the folder at which an engine would mount the volume.
+        var stamps = List("volumes").Where(mount => mount is JsonObject && $"{mount["source"]}" == "stamps")
+            .Select(mount => (Path: $"{mount["target"]}/mounted", Text: ""));
+        var secrets = List("secrets").Select(secret => (Path: $"/run/secrets/{secret["target"]}", Text: readSecret($"{secret["source"]}")));
         return setup with
         {
             Variables = Field("environment")!.AsObject().ToDictionary(variable => variable.Key, variable => variable.Value!.ToString()),
-            Files = List("secrets").ToDictionary(secret => $"/run/secrets/{secret["target"]}", secret => readSecret($"{secret["source"]}")),
+            Files = secrets.Concat(stamps).ToDictionary(file => file.Path, file => file.Text),
             Published = [.. List("ports").SelectMany(port => PublishedOf(port is JsonObject ? $"{port["target"]}" : $"{port}"))],
         };
 
