@@ -28,12 +28,43 @@ internal sealed partial class MemberAddresses(
     public static string AddressOf(string url) => url.Split("://")[^1].TrimEnd('/');
 
     /// <summary>Takes the URLs from this node's status, once that is current.</summary>
-    public void Follow()
+    public void Follow() => Follow(isCurrent: false);
+
+    /// <summary>Takes a voter's update at once, and saves it, because its caller may stop all members next.</summary>
+    public Task OnUpdatedAsync(string name, string url)
+    {
+        Follow(isCurrent: true);
+        addresses.Assign(name, AddressOf(url), isNew: true);
+        return SaveAsync([.. status.Last.Acceptors.Select(acceptor => acceptor.Name)]);
+    }
+
+    /// <summary>The URLs that the member API has for a member; none if it has none, or the member has since moved on.</summary>
+    public IReadOnlyList<string> FindUrls(string name) =>
+        status.Last.Expected.Members.FirstOrDefault(member => member.Name == name) is { } entry
+            && addresses.FindAssigned(name) is { } address && entry.IsAt(address) ? entry.PeerUrls : [];
+
+    /// <summary>
+    /// Saves the addresses of these members if they have changed, but never without the updates that were seen. A restart that found only
+    /// addresses could not tell which updates it has missed, and would ignore them forever.
+    /// </summary>
+    public Task SaveAsync(IReadOnlyList<string> names) =>
+        options.Data is not { } data || names is [] || seen is not { } updates || Join(updates, ListLines(names)) == saved
+            ? Task.CompletedTask
+            : WriteAsync(() => Save(data, names));
+
+    /// <summary>Runs a write on a thread of its own, because the thread pool may have only one, which must not block on the disk.</summary>
+    /// <returns>False if it has failed.</returns>
+    public Task<bool> WriteAsync(Action write) =>
+        Task.Factory.StartNew(() => TryWrite(write), CancellationToken.None, TaskCreationOptions.LongRunning, TaskScheduler.Default);
+
+    private static string Join(string[] updates, string[] lines) => $"{string.Join(',', updates)};{string.Join(',', lines)}";
+
+    private void Follow(bool isCurrent)
     {
         lock (following)
         {
             var known = status.Last;
-            if (!isFollowing && !known.Ready)
+            if (!isFollowing && !isCurrent && !known.Ready)
             {
                 return;
             }
@@ -54,42 +85,20 @@ internal sealed partial class MemberAddresses(
         }
     }
 
-    /// <summary>Takes a voter's update at once, and saves it, because its caller may stop all members next.</summary>
-    public Task OnUpdatedAsync(string name, string url)
+    private void Save(string data, IReadOnlyList<string> names)
     {
-        Follow();
-        addresses.Assign(name, AddressOf(url), isNew: true);
-        return SaveAsync([.. status.Last.Acceptors.Select(acceptor => acceptor.Name)]);
-    }
-
-    /// <summary>The URLs that the member API has for a member; none if it has none, or the member has since moved on.</summary>
-    public IReadOnlyList<string> FindUrls(string name) =>
-        status.Last.Expected.Members.FirstOrDefault(member => member.Name == name) is { } entry
-            && addresses.FindAssigned(name) is { } address && entry.IsAt(address) ? entry.PeerUrls : [];
-
-    /// <summary>Saves the addresses of these members if they have changed.</summary>
-    public Task SaveAsync(IReadOnlyList<string> names) => options.Data is null || names is [] || Join(seen, ListLines(names)) == saved
-        ? Task.CompletedTask
-        : WriteAsync(() =>
+        // Listed again under the lock, so that a slow writer cannot put back an older list. An update counts as seen only when its
+        // address is saved, so that is read last and written first. Only the updates that this node ignores may precede it.
+        var (updates, lines) = (seen!, ListLines(names));
+        if (saved.Length == 0 && (!addresses.HasSaved || MembersFile.ReadUpdates(data) is null))
         {
-            // Listed again under the lock, so that a slow writer cannot put back an older list. An update counts as seen only when its
-            // address is saved, so that is read last and written first.
-            var (updates, lines) = (seen, ListLines(names));
-            MembersFile.Write(options.Data, lines);
-            if (updates is not null)
-            {
-                MembersFile.Write(options.Data, updates, MembersFile.UpdatesName);
-            }
+            MembersFile.Write(data, updates.Except(lines), MembersFile.UpdatesName);
+        }
 
-            saved = Join(updates, lines);
-        });
-
-    /// <summary>Runs a write on a thread of its own, because the thread pool may have only one, which must not block on the disk.</summary>
-    /// <returns>False if it has failed.</returns>
-    public Task<bool> WriteAsync(Action write) =>
-        Task.Factory.StartNew(() => TryWrite(write), CancellationToken.None, TaskCreationOptions.LongRunning, TaskScheduler.Default);
-
-    private static string Join(string[]? updates, string[] lines) => $"{string.Join(',', updates ?? ["?"])};{string.Join(',', lines)}";
+        MembersFile.Write(data, lines);
+        MembersFile.Write(data, updates, MembersFile.UpdatesName);
+        saved = Join(updates, lines);
+    }
 
     private bool TryWrite(Action write)
     {
