@@ -73,7 +73,7 @@ public sealed class Feeder
     public string? Closure => context switch
     {
         _ when !ModeRules.KnowsRights(Mode, context.State) =>
-            $"this replica serves nobody until it has a copy of its source's users: {Health.Sentence}",
+            $"this replica serves nobody until it has a copy of its source's users: {Health.Sentence}{LostSourceAdvice}",
         _ when IsMoreOpenThanSource => $"this replica {CertificateAdvice}",
         _ => null,
     };
@@ -83,6 +83,10 @@ public sealed class Feeder
 
     /// <summary>See <see cref="SourceEvidence.AgeMilliseconds"/>. Only the date covers a suspended machine.</summary>
     internal long ObservationAgeMilliseconds => Math.Max(Health.LagMilliseconds, context.Date - context.State.Report.CurrentAt);
+
+    private string LostSourceAdvice => context.State is { Fault: not null, Report.Problem.Condition: ReplicaCondition.SourceUnreachable }
+        ? ". The source does not respond; to promote this replica, restart a client node with initial-root-password-file"
+        : "";
 
     /// <summary>The time until the cluster undoes its fence by itself; 0 if that is due, or will not happen.</summary>
     public long FenceMillisecondsLeft => context.State.HasFenceDeadline ? context.State.FindFenceTimeLeft(context.Date) : 0;

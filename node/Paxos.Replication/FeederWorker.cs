@@ -38,6 +38,9 @@ internal abstract class FeederWorker(FeederContext context, FeederTask task) : F
     {
         Tenure.Problems.Remove(task);
         Tenure.Succeeded.Add(task);
+
+        // Only that routine reads the source's users.
+        Tenure.NeedsLogin &= task != FeederTask.Switchover;
         retryMilliseconds = RetryMillisecondsMin;
     }
 
@@ -65,6 +68,7 @@ internal abstract class FeederWorker(FeederContext context, FeederTask task) : F
 
         Tenure.Breaks += IsBreak(problem) ? 1 : 0;
         Tenure.Problems[task] = problem;
+        Tenure.NeedsLogin |= DemandsLogin(problem);
         retryMilliseconds = Math.Min(2 * retryMilliseconds, RetryMillisecondsMax);
         var next = OnProblem(problem) ?? Backoff();
         return NeedsLock(problem) ? [Write(LoginLock.Create(Context.Options.TokenKey)), next] : [next];
@@ -76,9 +80,11 @@ internal abstract class FeederWorker(FeederContext context, FeederTask task) : F
     private bool IsBreak(ReplicaProblem problem) => task is FeederTask.Monitor or FeederTask.Changes
         && problem.Condition is >= ReplicaCondition.SourceUnreachable and <= ReplicaCondition.SourceIsSelf;
 
-    // A watch is also refused for an old token, whereas these two routines have tried a new login. A copy without users is closed
-    // anyway, and a stopped replica ignores the command, so its client nodes refuse callers by the report.
-    private bool NeedsLock(ReplicaProblem problem) => problem.NeedsLogin && task is FeederTask.Monitor or FeederTask.Switchover
+    // A watch is also refused for an old token, whereas these two routines have tried a new login.
+    private bool DemandsLogin(ReplicaProblem problem) => problem.NeedsLogin && task is FeederTask.Monitor or FeederTask.Switchover;
+
+    // A copy without users is closed anyway. A stopped replica refuses callers by the report, so that its owner can still repair it.
+    private bool NeedsLock(ReplicaProblem problem) => DemandsLogin(problem)
         && State is { Fault: null } and not { IsCopying: true, Users.At: 0 } && !State.IsLocked
         && State.Rules.Users == UserOwner.Source && !Context.Options.TokenKey.IsEmpty;
 

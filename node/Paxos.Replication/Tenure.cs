@@ -23,6 +23,7 @@ internal sealed class Tenure
         Fence = new FenceProgress(context, this);
         Leases = new LeaseCopy(context);
         Report = context.State.Report with { IsCutOff = false };
+        NeedsLogin = Report.Problem is { NeedsLogin: true };
         currentAt = context.Now.Plus(Report.CurrentAt == 0 ? 0 : -Math.Max(Report.LagMilliseconds, context.Date - Report.CurrentAt));
         currentDate = DateOf(currentAt);
     }
@@ -51,8 +52,19 @@ internal sealed class Tenure
     /// <summary>The quotas that were last copied; null before the first copy.</summary>
     public IReadOnlyList<PrefixQuota>? Quotas { get; set; }
 
+    /// <summary>
+    /// Whether the source demanded a login when it last answered that question. Its silence is no answer, so it does not open a stopped
+    /// replica (rule U4 in protocol.md).
+    /// </summary>
+    public bool NeedsLogin { get; set; }
+
     /// <summary>This feeder's problem, or else the one that it has inherited from the previous feeder.</summary>
-    public ReplicaProblem? Problem => Problems.Values.FirstOrDefault() ?? Report.Problem;
+    public ReplicaProblem? Problem => (Problems.Values.FirstOrDefault() ?? Report.Problem) switch
+    {
+        var problem when !NeedsLogin || context.State.Fault is null => problem,
+        null => ReplicaProblem.LoginRequired(context.State.Source),
+        var problem => problem with { NeedsLogin = true },
+    };
 
     /// <summary>How often the source was away. Each time, it may have returned with another history.</summary>
     public long Breaks { get; set; }
@@ -73,9 +85,7 @@ internal sealed class Tenure
         var stage = context.State.Stage;
         var hasCopied = Succeeded.Contains(FeederTask.Changes)
             && (stage == ReplicaStage.Copying || Succeeded.Contains(FeederTask.Switchover));
-        var staysClosed = context.State.Fault is not null && Report.Problem is { NeedsLogin: true }
-            && !Succeeded.Contains(FeederTask.Switchover);
-        if (hasCopied || (!IsInContact && !staysClosed) || stage > ReplicaStage.Streaming)
+        if (hasCopied || !IsInContact || stage > ReplicaStage.Streaming)
         {
             Report = Report with { Problem = null };
         }

@@ -83,7 +83,7 @@ internal sealed partial class InitialRootService(
         var hasPassword = root is not null && !access.State.IsEnabled && await hasher.VerifyAsync(password.Text, root.PasswordHash);
         plan ??= new(await hasher.HashAsync(password.Text, hashed: ""), RandomNumberGenerator.GetBytes(AccessTable.TokenKeyBytes));
         var mode = feeder.Use(it => it.Mode);
-        var step = plan.Plan(mode, known.State, access.State, root, hasPassword);
+        var step = plan.Plan(mode, known.Version, known.State, access.State, root, hasPassword);
         if (step is null && mode != ClusterMode.Waiting)
         {
             await WarnIfUnusedAsync(access.State, root);

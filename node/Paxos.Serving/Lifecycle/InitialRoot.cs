@@ -1,3 +1,4 @@
+using Paxos.Primitives.Encoding;
 using Paxos.Primitives.Modes;
 using Paxos.Replication;
 using Paxos.Store;
@@ -15,14 +16,16 @@ public sealed record InitialRoot(ReadOnlyMemory<byte> PasswordHash, ReadOnlyMemo
     /// <param name="root">The store's user root, if it has one.</param>
     /// <param name="hasPassword">Whether that user has the setting's password.</param>
     /// <returns>The next command; null if nothing is left to do.</returns>
-    public Operation? Plan(ClusterMode mode, ReplicaState replica, AccessState access, User? root, bool hasPassword)
+    public Operation? Plan(ClusterMode mode, ClusterVersion version, ReplicaState replica, AccessState access, User? root, bool hasPassword)
     {
         var owner = ModeRules.Of(mode).Users;
-        if (access.IsEnabled)
+        var isStoppedAndClosed = replica is { Fault: not null, Report.Problem.NeedsLogin: true };
+        if (access.IsEnabled || isStoppedAndClosed)
         {
-            // Nobody could promote a standby that was locked before it had its source's root.
+            // Nobody could promote a standby that was locked or closed before it had its source's root.
             var added = new User(AccessTable.Root, PasswordHash, Stamp: 0, [AccessTable.Root]);
-            return owner == UserOwner.Source && replica.Fault is null && root is not { IsRoot: true }
+            var takesLock = replica.Fault is null || version >= ClusterVersion.LockWhileStopped;
+            return owner == UserOwner.Source && takesLock && !(access.IsEnabled && root is { IsRoot: true })
                 ? LoginLock.Create(TokenKey, added) with { Epoch = replica.Epoch }
                 : null;
         }

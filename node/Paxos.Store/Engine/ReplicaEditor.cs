@@ -125,6 +125,7 @@ internal sealed class ReplicaEditor
         ChangeStage it => it.From == State.Stage && it.Term == State.Term ? Change(it) : null,
         StageDifference it => resync.Stage(it),
         ApplyDifference it => await resync.Apply(it),
+        CopyUsers { Locks: true } it when store.Version >= ClusterVersion.LockWhileStopped => Copy(it),
         _ when State.Fault is not null && !(resync.IsStaging && command is CopyUsers or StopReplication) => null,
         StopReplication it => Stop(it.Fault),
         BeginCopy it => await Begin(it),

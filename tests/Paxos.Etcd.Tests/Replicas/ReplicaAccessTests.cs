@@ -69,21 +69,45 @@ public sealed class ReplicaAccessTests : ReplicaOfEtcd
     [InlineData("top", "resync")]
     public async Task A_stopped_replica_whose_source_gets_users_refuses_everything_but_a_repair(string password, string repair)
     {
-        Replica.SetSourceLogin("root", password);
-        await Replica.ReplicateAsync(Source);
-        await Replica.KillAsync();
-        await Source.RunAsync("put a 1", "put a 2", "put a 3", "compaction 5");
-        await Replica.StartAsync();
-        await Replica.UntilStateAsync("SourceCompacted");
+        await StopAndCloseAsync(password);
 
-        await Source.EnableUsersAsync();
-
-        await Replica.UntilRefusesAsync(Read, "source's users");
         await Replica.AssertRefusesAsync($"snapshot save {Replica.Folder}/stolen.db", "source's users");
         Replica.SetSourceLogin("root", "top");
         Replica.Login = Source.Login;
         await Replica.UntilSucceedsAsync($"replica {repair} --yes");
         await Replica.UntilStateAsync("Streaming");
         await Replica.AssertEqualsAsync(Source);
+    }
+
+    [Theory]
+    [InlineData("wrong")]
+    [InlineData("top")]
+    public async Task A_stopped_replica_stays_closed_when_its_source_is_lost_and_is_promoted_by_a_root_of_its_own(string password)
+    {
+        await StopAndCloseAsync(password);
+
+        await Source.KillAsync();
+
+        await Replica.UntilRefusesAsync(Read, "initial-root-password-file");
+        await Replica.RestartAsync();
+        await Replica.AssertRefusesAsync(Read, "serves nobody|cannot check|does not know yet");
+        await Replica.UntilRefusesAsync("replica promote --force --failover --yes --timeout 3s", "initial-root-password-file");
+        Replica.SetInitialRoot("rescue");
+        await Replica.RestartAsync();
+        await Replica.UntilSucceedsAsync("replica promote --force --failover --yes --user root:rescue");
+        Assert.Equal("green", await Replica.GetAsync("colour --user root:rescue"));
+        await Replica.AssertRefusesAsync(Read, NoUser);
+    }
+
+    private async Task StopAndCloseAsync(string password)
+    {
+        Replica.SetSourceLogin("root", password);
+        await Replica.ReplicateAsync(Source);
+        await Replica.KillAsync();
+        await Source.RunAsync("put a 1", "put a 2", "put a 3", "compaction 5");
+        await Replica.StartAsync();
+        await Replica.UntilStateAsync("SourceCompacted");
+        await Source.EnableUsersAsync();
+        await Replica.UntilRefusesAsync(Read, "source's users");
     }
 }

@@ -1,3 +1,4 @@
+using Paxos.Primitives.Encoding;
 using Paxos.Primitives.Modes;
 using Paxos.Replication;
 using Paxos.Serving.Lifecycle;
@@ -42,7 +43,7 @@ public sealed class InitialRootTests
     [Fact]
     public void A_replica_of_an_open_source_stays_open_also_after_its_promotion()
     {
-        Assert.Null(Setting.Plan(ClusterMode.Waiting, store.Replica, store.Access.State, root: null, hasPassword: false));
+        Assert.Null(Setting.Plan(ClusterMode.Waiting, store.Version, store.Replica, store.Access.State, root: null, hasPassword: false));
         BecomeStandby();
         Assert.Null(Plan());
 
@@ -62,6 +63,37 @@ public sealed class InitialRootTests
         Run(Plan()!);
 
         Assert.Equal([AccessTable.Root, "\uffff"], store.Access.Users.Keys);
+        Assert.Null(Plan());
+    }
+
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public void A_stopped_standby_that_serves_nobody_gets_a_root_once_all_learners_know_that_command(bool wasLocked)
+    {
+        BecomeStandby();
+        var epoch = store.Replica.Epoch;
+        Run(wasLocked
+            ? LoginLock.Create(Setting.TokenKey) with { Epoch = epoch }
+            : new ReportProgress("source", new() { Problem = ReplicaProblem.LoginRequired("source") }) { Epoch = epoch });
+        Run(new StopReplication(new(ReplicaCondition.SourceCompacted, 5)) { Epoch = epoch });
+        Assert.Null(Plan());
+
+        store.RaiseVersion(ClusterVersion.Newest);
+        Run(Plan()!);
+
+        Assert.True(store.Access is { State.IsEnabled: true, LacksRoot: false });
+        Assert.Null(Plan());
+    }
+
+    [Fact]
+    public void A_stopped_standby_of_an_open_source_stays_open()
+    {
+        store.RaiseVersion(ClusterVersion.Newest);
+        BecomeStandby();
+
+        Run(new StopReplication(new(ReplicaCondition.SourceCompacted, 5)) { Epoch = store.Replica.Epoch });
+
         Assert.Null(Plan());
     }
 
@@ -88,6 +120,6 @@ public sealed class InitialRootTests
     {
         var root = store.Access.Users.GetValueOrDefault(AccessTable.Root);
         var hasPassword = root?.PasswordHash.Span.SequenceEqual(Setting.PasswordHash.Span) == true;
-        return Setting.Plan(store.Replica.Mode, store.Replica, store.Access.State, root, hasPassword);
+        return Setting.Plan(store.Replica.Mode, store.Version, store.Replica, store.Access.State, root, hasPassword);
     }
 }
