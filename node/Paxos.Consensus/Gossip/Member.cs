@@ -61,6 +61,14 @@ public sealed record Member(
             ? StartRule.Explain(waiting.Health.StartWait!.Value, waiting.Name)
             : null;
 
+    /// <summary>
+    /// Whether the store may have authentication enabled. The last report of a learner that is down holds until a running one has applied
+    /// as much, so that neither its loss nor an empty successor opens any page.
+    /// </summary>
+    public static bool MayHaveUsers(IReadOnlyList<Member> members) => members.Any(member => member.Health.HasUsers
+        && (member.IsRunning
+            || !members.Any(other => other.IsRunning && other.Roles.Has(Role.Learner) && other.Hints.Applied >= member.Hints.Applied)));
+
     /// <summary>False if it reports that its link to a living peer is down, in either direction.</summary>
     public bool Reaches(string name) => !Health.Unreached.Contains(name);
 }

@@ -56,7 +56,7 @@ public sealed record NodeMode(
             stored,
             feeder.Closure,
             feeder.Known is { IsBlank: false } ? null : FindRestore(own, membership, isKnownBlank: feeder.Known is not null),
-            ExpectsUsers: (isRootPending && stored != ClusterMode.Waiting) || (!isOpen && membership.Members.Any(ReportsUsers)),
+            ExpectsUsers: (isRootPending && stored != ClusterMode.Waiting) || (!isOpen && Member.MayHaveUsers(membership.Members)),
             hasSourceLogin,
             isOpen)
         {
@@ -82,8 +82,6 @@ public sealed record NodeMode(
             ? (other.Health.RestoreMode!.Value, $"see the log or the web port of {other.Name}")
             : null;
     }
-
-    private static bool ReportsUsers(Member member) => member is { IsRunning: true, Health.HasUsers: true };
 }
 
 /// <summary>Why a client node serves nobody unless the store has authentication enabled.</summary>

@@ -1,3 +1,4 @@
+using Paxos.Consensus.Gossip;
 using Paxos.Node.ClientApi.Requests;
 using Paxos.Node.ClientApi.Users;
 using Paxos.Node.EventLoop;
@@ -15,7 +16,7 @@ internal sealed class AccessReporter(NodeOptions options, KnownAccess access, Mo
 
     public NodeStatus AddTo(NodeStatus status)
     {
-        var hasUsers = access.IsEnabled || roles.Membership.Members.Any(member => member is { IsRunning: true, Health.HasUsers: true });
+        var hasUsers = access.IsEnabled || Member.MayHaveUsers(roles.Membership.Members);
 
         // Only a client node knows the mode, once it has read the store.
         var lacksUsers = !hasUsers && status.Mode is not null && gate.Closure is null;
