@@ -27,6 +27,7 @@ internal static class ObservabilityServices
             reporter.IsStopping = true;
             return Task.CompletedTask;
         });
+        services.AddSingleton<WebPasswordCheck>();
         services.AddSingleton<PageGuard>();
         services.AddSingleton<OwnReports>();
         services.AddSingleton<OwnWrites>();

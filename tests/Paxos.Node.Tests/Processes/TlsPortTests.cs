@@ -5,6 +5,7 @@ using System.Security.Cryptography;
 using Google.Protobuf;
 using Grpc.Net.Client;
 using Paxos.Deployment.Certificates;
+using Paxos.Node.ClientApi.Users;
 using Paxos.Node.Hosting;
 using Paxos.Node.Protos.Etcd;
 using Paxos.Node.Tests.Disk;
@@ -136,6 +137,27 @@ public sealed class TlsPortTests(TlsNode node) : IClassFixture<TlsNode>, IAsyncL
         Assert.Equal("closed", await node.GetAsync("web", "logs", Operator("other")));
         await node.WaitForLineAsync("audit", "wrong user or password");
         Assert.DoesNotContain(Password, node.Log, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Guessing_the_password_locks_an_address_out_but_repeating_an_old_one_does_not()
+    {
+        using var own = new TlsNode();
+        await own.StartAsync(own.Arguments);
+        for (var attempt = 0; attempt < 2 * LoginCheck.FailuresMax; attempt++)
+        {
+            Assert.Matches("^401 ", await own.GetAsync("web", "logs", password: "former"));
+        }
+
+        Assert.Matches("^200 ", await own.GetAsync("web", "logs", password: Password));
+        for (var attempt = 0; attempt < LoginCheck.FailuresMax; attempt++)
+        {
+            Assert.Matches("^(401|429) ", await own.GetAsync("web", "logs", password: $"guess{attempt}"));
+        }
+
+        Assert.Matches("^429 ", await own.GetAsync("web", "logs", password: Password));
+        Assert.Matches("^200 ", await own.GetAsync("web", "logs", own.Files.User("alice")));
+        Assert.Equal("200 ok\n", await own.GetAsync("web", "healthz"));
     }
 
     [Fact]

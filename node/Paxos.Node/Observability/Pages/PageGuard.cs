@@ -13,7 +13,12 @@ namespace Paxos.Node.Observability.Pages;
 
 /// <summary>Requires the web UI password or a client certificate. Every node can check both, even one that knows no users.</summary>
 internal sealed class PageGuard(
-    NodeCertificates certificates, NodeOptions options, ClosedMark mark, INodeStatusSource status, AuditLog audit)
+    NodeCertificates certificates,
+    WebPasswordCheck password,
+    NodeOptions options,
+    ClosedMark mark,
+    INodeStatusSource status,
+    AuditLog audit)
 {
     /// <summary>Replaces Authorization behind Kubernetes' API server, whose proxy removes that header.</summary>
     public const string ProxiedHeader = "Paxos-Authorization";
@@ -70,7 +75,7 @@ internal sealed class PageGuard(
     private Task RespondAsync(HttpContext context, RequestDelegate handler, bool isProbe)
     {
         var hasCertificate = context.Features.Get<RemoteIdentity>()?.Chain is not null;
-        var hasPassword = hasCertificate ? certificates.Password?.Accepts(AuthorizationOf(context)) == true : HasPassword(context);
+        var hasPassword = hasCertificate ? password.Accepts(context) : HasPassword(context);
         if (hasCertificate || hasPassword)
         {
             context.Features.Set(hasPassword ? new Administrator() : null);
@@ -117,11 +122,10 @@ internal sealed class PageGuard(
 
     private bool HasPassword(HttpContext context)
     {
-        var authorization = AuthorizationOf(context);
-        var isCorrect = certificates.Password?.Accepts(authorization) == true;
+        var isCorrect = password.Accepts(context);
 
         // A missing password is not audited, because a browser's first request never has a password.
-        if (!isCorrect && authorization.Length > 0)
+        if (!isCorrect && AuthorizationOf(context).Length > 0)
         {
             audit.Refuse(AuditLog.From(context), AuditLog.From(context), "page", "wrong user or password");
         }
@@ -136,6 +140,12 @@ internal sealed class PageGuard(
             context.Response.StatusCode = StatusCodes.Status403Forbidden;
             return WebEndpoints.WriteAsync(
                 context, WebEndpoints.PlainText, "This page needs https and a client certificate. For a password set web-password-file.\n");
+        }
+
+        if (password.IsLimited(context))
+        {
+            return WebEndpoints.WriteErrorAsync(
+                context, StatusCodes.Status429TooManyRequests, "This address has sent too many wrong passwords. Try again in a minute.");
         }
 
         context.Response.StatusCode = StatusCodes.Status401Unauthorized;

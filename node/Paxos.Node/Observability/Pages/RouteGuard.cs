@@ -15,7 +15,7 @@ namespace Paxos.Node.Observability.Pages;
 /// same pages and know no users.
 /// </summary>
 internal sealed class RouteGuard(
-    NodeCertificates certificates,
+    WebPasswordCheck password,
     PageGuard pages,
     KnownAccess access,
     StoreGateway store,
@@ -121,9 +121,8 @@ internal sealed class RouteGuard(
 
     private async Task<bool> HasRightAsync(HttpContext http, Right right)
     {
-        var header = PageGuard.AuthorizationOf(http);
         var identity = http.Features.Get<RemoteIdentity>();
-        if (certificates.Password?.Accepts(header) == true || identity is { IsOperator: true })
+        if (password.Accepts(http) || identity is { IsOperator: true })
         {
             return true;
         }
