@@ -7458,10 +7458,10 @@ rules:
   - apiGroups: [""]
     resources: [persistentvolumeclaims]
     verbs: [get, list, watch, create, patch, delete]
-  # Rolling updates delete pods; nothing is executed in them, and their logs are not read.
+  # Rolling updates delete pods, and founding pods get an annotation; nothing is executed in them, and their logs are not read.
   - apiGroups: [""]
     resources: [pods]
-    verbs: [get, list, watch, delete]
+    verbs: [get, list, watch, patch, delete]
   - apiGroups: [policy]
     resources: [poddisruptionbudgets]
     verbs: [get, list, watch, create, patch, delete]

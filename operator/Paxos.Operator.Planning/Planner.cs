@@ -44,6 +44,7 @@ public static class Planner
         RecoveryRule.Apply(view, plan);
         JoinerHostRule.HoldWorkloads(view, plan);
         ObjectRule.Apply(view, plan);
+        FoundingPodRule.Apply(view, plan);
         ExposureRule.Apply(view, plan);
         LeftoverRule.Apply(view, plan);
         LostDiskRule.Apply(view, plan);

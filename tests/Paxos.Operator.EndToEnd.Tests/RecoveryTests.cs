@@ -34,6 +34,34 @@ public sealed class RecoveryTests(ITestOutputHelper output) : ExclusiveHostsTest
         await Hosts.LoseHostOfAsync("orders-acceptor2-0");
     });
 
+    // As after a reboot of hosts whose local disks do not outlast it.
+    [LocalFact(isLong: true)]
+    public async Task Founding_pods_whose_volumes_are_all_emptied_form_no_second_cluster()
+    {
+        await Hosts.UseHostsAsync(3);
+        var cluster = await Orders.StartAsync(Hosts, "Combined");
+        var clusterId = (string?)(await cluster.UntilReadyAsync())["status"]!["clusterId"];
+        var founders = await cluster.PodsAsync();
+
+        foreach (var number in new[] { 1, 2, 3 })
+        {
+            await Shell.RunAsync("find", await Hosts.VolumeOfAsync($"orders-acceptor{number}-g1"), "-mindepth", "1", "-delete");
+        }
+
+        await Task.WhenAll(founders.Select(pod => Hosts.CrashAsync(pod.Name)));
+
+        foreach (var pod in founders)
+        {
+            await cluster.EventuallyAsync($"{pod.Name} only joins", async () =>
+                (await Hosts.LogOfAsync(pod.Name)).Contains("may only join a formed cluster", StringComparison.Ordinal));
+        }
+
+        output.WriteLine(await cluster.UntilConditionAsync("Degraded", "True", "QuorumLost"));
+        var resource = (await cluster.FindAsync())!;
+        Assert.Equal(clusterId, (string?)resource["status"]!["clusterId"]);
+        Assert.Equal(founders.Select(pod => pod.Uid).Order(), (await cluster.PodsAsync()).Select(pod => pod.Uid).Order());
+    }
+
     [LocalFact(isLong: true)]
     public async Task A_survivor_that_was_away_gives_way_to_the_newer_archive()
     {

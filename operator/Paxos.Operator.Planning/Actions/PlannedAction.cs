@@ -61,6 +61,10 @@ public sealed record DeletePod(string Node, string Pod, string Uid, string Reaso
     public bool IsForced { get; init; }
 }
 
+/// <summary>Sets annotations of a running pod.</summary>
+/// <param name="Patch">Has the version that was read, so that no later pod of that name is changed.</param>
+public sealed record AnnotatePod(V1Pod Target, V1Pod Patch, string Reason) : PlannedAction(Reason, $"Pod/{Target.Metadata.Name}");
+
 /// <summary>Requests the leading proposer to transfer its leadership.</summary>
 /// <param name="Target">The node that should lead next.</param>
 public sealed record RequestLeadershipTransfer(string Leader, string Pod, string Target, string Reason)

@@ -67,6 +67,9 @@ public static class Reasons
     /// <summary>A pod is replaced, because too few of the acceptors in its settings are still members.</summary>
     public const string SeedsOutdated = "SeedsOutdated";
 
+    /// <summary>A founding acceptor's pod is told that its cluster exists.</summary>
+    public const string ClusterFormed = "ClusterFormed";
+
     /// <summary>A claim or its volume is missing.</summary>
     public const string VolumeLost = "VolumeLost";
 

@@ -57,13 +57,18 @@ internal static class NodeEnvironment
             settings = settings.Append(KeyValuePair.Create(NodeImage.VariableOf("metrics-port"), $"{NodeImage.MetricsPort}"));
         }
 
+        variables.AddRange(settings.Select(setting => new V1EnvVar { Name = setting.Key, Value = setting.Value }));
+
         // A join-only acceptor with an empty disk waits to be added, and never bootstraps a new cluster.
-        if (layout.IsJoinOnly && identity.IsAcceptor && !isForHash)
+        if (identity.IsAcceptor && !isForHash)
         {
-            settings = settings.Append(KeyValuePair.Create(NodeImage.VariableOf("join-only"), "true"));
+            var name = NodeImage.VariableOf("join-only");
+            variables.Add(layout.IsJoinOnly
+                ? new V1EnvVar { Name = name, Value = "true" }
+                : FromPodField(name, $"metadata.annotations['{ObjectMetadata.JoinOnlyAnnotation}']"));
         }
 
-        return [.. variables, .. settings.Select(setting => new V1EnvVar { Name = setting.Key, Value = setting.Value })];
+        return variables;
     }
 
     private static V1EnvVar FromPodField(string name, string path) => new()

@@ -49,6 +49,11 @@ internal static class NodePod
             template.Metadata.Annotations[ObjectMetadata.SeedsAnnotation] = AcceptorNumbers.Format(seeds);
         }
 
+        if (identity.IsAcceptor && !layout.IsJoinOnly)
+        {
+            template.Metadata.Annotations[ObjectMetadata.JoinOnlyAnnotation] = "false";
+        }
+
         // The generation increases each time that an acceptor's disk is replaced.
         if (identity.ClaimGeneration > 1)
         {

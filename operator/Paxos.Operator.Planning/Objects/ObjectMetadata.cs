@@ -38,6 +38,9 @@ public static class ObjectMetadata
     /// <summary>The label of claims that the cluster does not need any more.</summary>
     public const string RetiredLabel = $"{ClusterLabels.Prefix}retired";
 
+    /// <summary>The annotation from which a founding acceptor's pod takes the setting join-only, at each start of its container.</summary>
+    public const string JoinOnlyAnnotation = $"{ClusterLabels.Prefix}join-only";
+
     /// <summary>The annotation of a pod with its seeds (the acceptors that it contacts first); absent for the initial acceptors.</summary>
     public const string SeedsAnnotation = $"{ClusterLabels.Prefix}seeds";
 

@@ -100,6 +100,9 @@ internal sealed class ActionRunner(
             case PointService point:
                 await client.MergeAsync(point.Target, point.Patch, cancellationToken);
                 return true;
+            case AnnotatePod annotate:
+                await client.MergeAsync(annotate.Target, annotate.Patch, cancellationToken);
+                return true;
             case CallReplica call:
                 await switchovers.CallAsync(KeyOf(cluster), cluster, observed, call, cancellationToken);
                 return true;

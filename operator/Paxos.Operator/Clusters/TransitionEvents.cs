@@ -97,6 +97,7 @@ internal sealed class TransitionEvents(EventRecorder events)
         CallReplica => "For the switchover, asked",
         GrowClaim { Reason: Reasons.StorageReverted } => "Lowered the request of",
         GrowClaim => "Grew",
+        AnnotatePod => "Annotated",
         SaveRescue => "Requested the surviving state of",
         _ => "Applied",
     };

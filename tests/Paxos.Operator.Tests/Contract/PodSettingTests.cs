@@ -52,8 +52,9 @@ public sealed class PodSettingTests
 
         foreach (var slot in ResourceCase.NodesOf(cluster))
         {
-            var container = workloads[slot.Workload].Spec.Template.Spec.Containers[0];
-            var environment = ContainerEnvironment.Of(container, slot.Pod);
+            var template = workloads[slot.Workload].Spec.Template;
+            var container = template.Spec.Containers[0];
+            var environment = ContainerEnvironment.Of(container, slot.Pod, metadata: template.Metadata);
             var arguments = container.Args.Select(text => ContainerEnvironment.Expand(text, environment)).ToList();
             var settings = environment.Where(pair => pair.Key.StartsWith("PAXOS_", StringComparison.Ordinal)).ToDictionary();
 

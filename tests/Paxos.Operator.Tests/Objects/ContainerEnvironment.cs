@@ -9,7 +9,9 @@ internal static partial class ContainerEnvironment
     public const string Namespace = "prod";
 
     /// <param name="readSecret">Gives a Secret's value. Without it, variables that come from Secrets and the like are left out.</param>
-    public static Dictionary<string, string> Of(V1Container container, string pod, Func<V1SecretKeySelector, string>? readSecret = null)
+    /// <param name="metadata">The pod's or its template's, for variables that come from an annotation.</param>
+    public static Dictionary<string, string> Of(
+        V1Container container, string pod, Func<V1SecretKeySelector, string>? readSecret = null, V1ObjectMeta? metadata = null)
     {
         var variables = new Dictionary<string, string>();
         var wanted = container.Env?.Where(one => readSecret is not null || one.ValueFrom is null or { FieldRef: not null });
@@ -21,6 +23,8 @@ internal static partial class ContainerEnvironment
                 { FieldRef.FieldPath: "metadata.name" } => pod,
                 { FieldRef.FieldPath: "metadata.namespace" } => Namespace,
                 { FieldRef.FieldPath: "metadata.labels['apps.kubernetes.io/pod-index']" } => pod.Split('-')[^1],
+                { FieldRef.FieldPath: var path } when path.Split('\'') is ["metadata.annotations[", var name, "]"] =>
+                    metadata!.Annotations[name],
                 { SecretKeyRef: { } source } => readSecret!(source),
                 _ => throw new InvalidOperationException($"The source of {variable.Name} in {pod} is unknown to this test."),
             };

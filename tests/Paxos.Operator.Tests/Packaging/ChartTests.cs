@@ -51,7 +51,7 @@ public sealed class ChartTests
             Assert.Superset(new HashSet<string> { "get", "list", "watch", "create", "patch" }, rules[plural]);
         }
 
-        Assert.Equal(["delete", "get", "list", "watch"], rules["pods"].Order());
+        Assert.Equal(["delete", "get", "list", "patch", "watch"], rules["pods"].Order());
         Assert.Equal(["create", "delete", "get", "patch"], rules["secrets"].Order());
         Assert.Equal(["get"], rules["namespaces"]);
         Assert.DoesNotContain(rules.Keys, resource =>

@@ -28,7 +28,7 @@ public sealed class NextStepTests
         Reasons.AuthorityChanging, Reasons.AuthorityChanged, Reasons.TrustChanged, Reasons.PasswordCreated, Reasons.UsersChanged,
         Reasons.QuotasChanged, Reasons.StorageExpanded, Reasons.UsersDiffer, Reasons.StorageReverted, Reasons.CredentialsInherited,
         Reasons.CredentialsRestored, Reasons.InheritanceIncomplete, Reasons.ServiceMoved, Reasons.SwitchoverRequested,
-        Reasons.TwoPrimaries, Reasons.NoPrimary, Reasons.PartnerDeleted,
+        Reasons.TwoPrimaries, Reasons.NoPrimary, Reasons.PartnerDeleted, Reasons.ClusterFormed,
     ];
 
     public static TheoryData<string> All => [.. Names];

@@ -1,8 +1,10 @@
 using k8s.Models;
+using Paxos.Deployment.Nodes;
 using Paxos.Deployment.Resource;
 using Paxos.Operator.Planning;
 using Paxos.Operator.Planning.Actions;
 using Paxos.Operator.Planning.Objects;
+using Paxos.Operator.Tests.Objects;
 
 namespace Paxos.Operator.Tests.Planning;
 
@@ -186,6 +188,20 @@ public sealed class RepairTests
         var peer = plan.Actions.OfType<ApplyObject>().Select(apply => apply.Target).OfType<V1NetworkPolicy>().First().Spec.Ingress[0]
             .FromProperty[1];
         Assert.Equal(new("kubernetes.io/metadata.name", "system"), peer.NamespaceSelector.MatchLabels.Single());
+    }
+
+    [Fact]
+    public void The_founding_pods_only_join_at_their_next_start_and_are_not_replaced_for_that()
+    {
+        var simulation = SimulatedClusters.Settled();
+
+        var founders = simulation.Pods.Values.Where(pod => pod.Role == NodeNames.Acceptor).Select(pod => pod.ToPod()).ToList();
+
+        Assert.Equal(
+            ["true", "true", "true"],
+            founders.Select(pod => ContainerEnvironment.Of(pod.Spec.Containers[0], pod.Name(), metadata: pod.Metadata)
+                .GetValueOrDefault("PAXOS_JOIN_ONLY")));
+        Assert.Empty(simulation.Done.OfType<DeletePod>());
     }
 
     [Fact]

@@ -226,6 +226,9 @@ internal sealed class SimulatedCluster
                 Pods.Remove(delete.Pod);
                 ElectLeader(delete.Node);
                 break;
+            case AnnotatePod annotate when Pods.TryGetValue(annotate.Target.Name(), out var pod) && pod.Uid == annotate.Target.Uid():
+                pod.Annotate(annotate.Patch.Metadata.Annotations);
+                break;
             case ChangeAccess change when AppliesAccess && Access is not null:
                 Closure.CheckChange(change.Changes);
                 Access = change.Changes.Aggregate(Access, SimulatedUsers.Apply);

@@ -46,6 +46,7 @@ internal enum PodState
 internal sealed class SimulatedPod(string name, string uid, V1PodTemplateSpec template, DateTimeOffset created)
 {
     private readonly DateTimeOffset created = created;
+    private IDictionary<string, string> annotations = template.Metadata.Annotations;
     private DateTimeOffset since = created;
     private DateTimeOffset? scheduled;
 
@@ -121,6 +122,8 @@ internal sealed class SimulatedPod(string name, string uid, V1PodTemplateSpec te
         since = now;
     }
 
+    public void Annotate(IDictionary<string, string> added) => annotations = added.UnionBy(annotations, pair => pair.Key).ToDictionary();
+
     /// <summary>As an API server gives it.</summary>
     public V1Pod ToPod(bool hasGoodDisk = true) => new()
     {
@@ -134,7 +137,7 @@ internal sealed class SimulatedPod(string name, string uid, V1PodTemplateSpec te
             {
                 ["controller-revision-hash"] = template.GetAnnotation("paxos.dev/template-hash"),
             },
-            Annotations = IsStripped ? null : template.Metadata.Annotations,
+            Annotations = IsStripped ? null : annotations,
             CreationTimestamp = created.UtcDateTime,
             DeletionTimestamp = State == PodState.Terminating ? since.UtcDateTime : null,
         },

@@ -73,16 +73,16 @@ internal static class Pods
            from ordinal in Enumerable.Range(workload.Spec.Ordinals?.Start ?? 0, workload.Spec.Replicas ?? 1)
            let pod = $"{workload.Name()}-{ordinal}"
            let name = $"{pod}.{workload.Spec.ServiceName}"
-           select Of(pod, workload.Spec.Template.Spec, [.. secrets]) with
+           select Of(pod, workload.Spec.Template.Spec, [.. secrets], workload.Spec.Template.Metadata) with
            {
                Aliases = [name, $"{name}.{Namespace}.svc", $"{name}.{Namespace}.svc.cluster.local"],
            },
     ];
 
-    private static HostSetup Of(string name, V1PodSpec pod, List<V1Secret> secrets)
+    private static HostSetup Of(string name, V1PodSpec pod, List<V1Secret> secrets, V1ObjectMeta? metadata = null)
     {
         var container = Assert.Single(pod.Containers);
-        var variables = ContainerEnvironment.Of(container, name, source => Read(source.Name).GetValueOrDefault(source.Key, ""));
+        var variables = ContainerEnvironment.Of(container, name, source => Read(source.Name).GetValueOrDefault(source.Key, ""), metadata);
         var files = from mount in container.VolumeMounts ?? []
                     join volume in pod.Volumes on mount.Name equals volume.Name
                     from source in volume.Projected?.Sources.Select(one => one.Secret)

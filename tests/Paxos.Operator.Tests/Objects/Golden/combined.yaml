@@ -377,7 +377,7 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   annotations:
-    paxos.dev/applied-hash: "679c330afe2bfdcb"
+    paxos.dev/applied-hash: e878b46246581cda
   labels:
     app.kubernetes.io/name: paxos-node
     app.kubernetes.io/instance: combined
@@ -411,6 +411,7 @@ spec:
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: tmp
         paxos.dev/initial-root: combined-root
         paxos.dev/template-hash: "07cb994e4051163d"
+        paxos.dev/join-only: "false"
       labels:
         app.kubernetes.io/name: paxos-node
         app.kubernetes.io/instance: combined
@@ -490,6 +491,11 @@ spec:
           value: text
         - name: PAXOS_METRICS_PORT
           value: "9090"
+        - name: PAXOS_JOIN_ONLY
+          valueFrom:
+            fieldRef:
+              apiVersion: v1
+              fieldPath: "metadata.annotations['paxos.dev/join-only']"
         - name: PAXOS_CLUSTER_NAME
           value: combined
         - name: PAXOS_PEER_CERT_FILE
@@ -626,7 +632,7 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   annotations:
-    paxos.dev/applied-hash: "09b3c4f6633394c7"
+    paxos.dev/applied-hash: "8829648537e21dbf"
   labels:
     app.kubernetes.io/name: paxos-node
     app.kubernetes.io/instance: combined
@@ -660,6 +666,7 @@ spec:
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: tmp
         paxos.dev/initial-root: combined-root
         paxos.dev/template-hash: "2b04e3ae53ee3544"
+        paxos.dev/join-only: "false"
       labels:
         app.kubernetes.io/name: paxos-node
         app.kubernetes.io/instance: combined
@@ -739,6 +746,11 @@ spec:
           value: text
         - name: PAXOS_METRICS_PORT
           value: "9090"
+        - name: PAXOS_JOIN_ONLY
+          valueFrom:
+            fieldRef:
+              apiVersion: v1
+              fieldPath: "metadata.annotations['paxos.dev/join-only']"
         - name: PAXOS_CLUSTER_NAME
           value: combined
         - name: PAXOS_PEER_CERT_FILE
@@ -875,7 +887,7 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   annotations:
-    paxos.dev/applied-hash: "3f519c6c620a6faa"
+    paxos.dev/applied-hash: efb6282b9eb8f57d
   labels:
     app.kubernetes.io/name: paxos-node
     app.kubernetes.io/instance: combined
@@ -909,6 +921,7 @@ spec:
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: tmp
         paxos.dev/initial-root: combined-root
         paxos.dev/template-hash: "26c59992287b03ff"
+        paxos.dev/join-only: "false"
       labels:
         app.kubernetes.io/name: paxos-node
         app.kubernetes.io/instance: combined
@@ -988,6 +1001,11 @@ spec:
           value: text
         - name: PAXOS_METRICS_PORT
           value: "9090"
+        - name: PAXOS_JOIN_ONLY
+          valueFrom:
+            fieldRef:
+              apiVersion: v1
+              fieldPath: "metadata.annotations['paxos.dev/join-only']"
         - name: PAXOS_CLUSTER_NAME
           value: combined
         - name: PAXOS_PEER_CERT_FILE

@@ -472,7 +472,7 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   annotations:
-    paxos.dev/applied-hash: eaee20c1d461ceeb
+    paxos.dev/applied-hash: "8c5d821753ba38b7"
   labels:
     app.kubernetes.io/name: paxos-node
     app.kubernetes.io/instance: paxos
@@ -505,6 +505,7 @@ spec:
       annotations:
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: tmp
         paxos.dev/template-hash: "1bfd369360e011a8"
+        paxos.dev/join-only: "false"
       labels:
         app.kubernetes.io/name: paxos-node
         app.kubernetes.io/instance: paxos
@@ -581,6 +582,11 @@ spec:
           value: "true"
         - name: PAXOS_METRICS_PORT
           value: "9090"
+        - name: PAXOS_JOIN_ONLY
+          valueFrom:
+            fieldRef:
+              apiVersion: v1
+              fieldPath: "metadata.annotations['paxos.dev/join-only']"
         - name: PAXOS_CLUSTER_NAME
           value: paxos
         - name: PAXOS_PEER_CERT_FILE
@@ -692,7 +698,7 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   annotations:
-    paxos.dev/applied-hash: "972273f7d738ff74"
+    paxos.dev/applied-hash: "49519023bfac5b92"
   labels:
     app.kubernetes.io/name: paxos-node
     app.kubernetes.io/instance: paxos
@@ -725,6 +731,7 @@ spec:
       annotations:
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: tmp
         paxos.dev/template-hash: ab69f3e0fe9b02cd
+        paxos.dev/join-only: "false"
       labels:
         app.kubernetes.io/name: paxos-node
         app.kubernetes.io/instance: paxos
@@ -801,6 +808,11 @@ spec:
           value: "true"
         - name: PAXOS_METRICS_PORT
           value: "9090"
+        - name: PAXOS_JOIN_ONLY
+          valueFrom:
+            fieldRef:
+              apiVersion: v1
+              fieldPath: "metadata.annotations['paxos.dev/join-only']"
         - name: PAXOS_CLUSTER_NAME
           value: paxos
         - name: PAXOS_PEER_CERT_FILE
@@ -912,7 +924,7 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   annotations:
-    paxos.dev/applied-hash: "75641e9d93098c55"
+    paxos.dev/applied-hash: "0b52b45eeb1351c0"
   labels:
     app.kubernetes.io/name: paxos-node
     app.kubernetes.io/instance: paxos
@@ -945,6 +957,7 @@ spec:
       annotations:
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: tmp
         paxos.dev/template-hash: "64c5af3c4346a740"
+        paxos.dev/join-only: "false"
       labels:
         app.kubernetes.io/name: paxos-node
         app.kubernetes.io/instance: paxos
@@ -1021,6 +1034,11 @@ spec:
           value: "true"
         - name: PAXOS_METRICS_PORT
           value: "9090"
+        - name: PAXOS_JOIN_ONLY
+          valueFrom:
+            fieldRef:
+              apiVersion: v1
+              fieldPath: "metadata.annotations['paxos.dev/join-only']"
         - name: PAXOS_CLUSTER_NAME
           value: paxos
         - name: PAXOS_PEER_CERT_FILE

@@ -458,7 +458,7 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   annotations:
-    paxos.dev/applied-hash: d56169cbb86ef4dc
+    paxos.dev/applied-hash: "7cb05f37d9fd923e"
   labels:
     app.kubernetes.io/name: paxos-node
     app.kubernetes.io/instance: everything
@@ -493,6 +493,7 @@ spec:
         example.com/note: "costs $5"
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: tmp
         paxos.dev/template-hash: "346d1ca81da96070"
+        paxos.dev/join-only: "false"
       labels:
         app.kubernetes.io/name: paxos-node
         app.kubernetes.io/instance: everything
@@ -596,6 +597,11 @@ spec:
           value: "true"
         - name: PAXOS_METRICS_PORT
           value: "9090"
+        - name: PAXOS_JOIN_ONLY
+          valueFrom:
+            fieldRef:
+              apiVersion: v1
+              fieldPath: "metadata.annotations['paxos.dev/join-only']"
         - name: PAXOS_CLUSTER_NAME
           value: everything
         - name: TZ
@@ -720,7 +726,7 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   annotations:
-    paxos.dev/applied-hash: c31bd2b4fe772122
+    paxos.dev/applied-hash: "980dd83245f80887"
   labels:
     app.kubernetes.io/name: paxos-node
     app.kubernetes.io/instance: everything
@@ -755,6 +761,7 @@ spec:
         example.com/note: "costs $5"
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: tmp
         paxos.dev/template-hash: "145b26e1d959dad9"
+        paxos.dev/join-only: "false"
       labels:
         app.kubernetes.io/name: paxos-node
         app.kubernetes.io/instance: everything
@@ -858,6 +865,11 @@ spec:
           value: "true"
         - name: PAXOS_METRICS_PORT
           value: "9090"
+        - name: PAXOS_JOIN_ONLY
+          valueFrom:
+            fieldRef:
+              apiVersion: v1
+              fieldPath: "metadata.annotations['paxos.dev/join-only']"
         - name: PAXOS_CLUSTER_NAME
           value: everything
         - name: TZ
@@ -982,7 +994,7 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   annotations:
-    paxos.dev/applied-hash: "436ae1b65c791d77"
+    paxos.dev/applied-hash: b9247c2cb9b34ef1
   labels:
     app.kubernetes.io/name: paxos-node
     app.kubernetes.io/instance: everything
@@ -1017,6 +1029,7 @@ spec:
         example.com/note: "costs $5"
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: tmp
         paxos.dev/template-hash: "24ec4982a9effab9"
+        paxos.dev/join-only: "false"
       labels:
         app.kubernetes.io/name: paxos-node
         app.kubernetes.io/instance: everything
@@ -1120,6 +1133,11 @@ spec:
           value: "true"
         - name: PAXOS_METRICS_PORT
           value: "9090"
+        - name: PAXOS_JOIN_ONLY
+          valueFrom:
+            fieldRef:
+              apiVersion: v1
+              fieldPath: "metadata.annotations['paxos.dev/join-only']"
         - name: PAXOS_CLUSTER_NAME
           value: everything
         - name: TZ
@@ -1244,7 +1262,7 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   annotations:
-    paxos.dev/applied-hash: "547812b8fab32dc4"
+    paxos.dev/applied-hash: "0b5ac64bcf4178e9"
   labels:
     app.kubernetes.io/name: paxos-node
     app.kubernetes.io/instance: everything
@@ -1279,6 +1297,7 @@ spec:
         example.com/note: "costs $5"
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: tmp
         paxos.dev/template-hash: dfe8f3c57f5419c9
+        paxos.dev/join-only: "false"
       labels:
         app.kubernetes.io/name: paxos-node
         app.kubernetes.io/instance: everything
@@ -1382,6 +1401,11 @@ spec:
           value: "true"
         - name: PAXOS_METRICS_PORT
           value: "9090"
+        - name: PAXOS_JOIN_ONLY
+          valueFrom:
+            fieldRef:
+              apiVersion: v1
+              fieldPath: "metadata.annotations['paxos.dev/join-only']"
         - name: PAXOS_CLUSTER_NAME
           value: everything
         - name: TZ

@@ -472,7 +472,7 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   annotations:
-    paxos.dev/applied-hash: "8f48d5b41e5303a2"
+    paxos.dev/applied-hash: "2733c6199727b586"
   labels:
     app.kubernetes.io/name: paxos-node
     app.kubernetes.io/instance: minimal
@@ -505,6 +505,7 @@ spec:
       annotations:
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: tmp
         paxos.dev/template-hash: "85f3b1ddfc07f84e"
+        paxos.dev/join-only: "false"
       labels:
         app.kubernetes.io/name: paxos-node
         app.kubernetes.io/instance: minimal
@@ -577,6 +578,11 @@ spec:
           value: text
         - name: PAXOS_METRICS_PORT
           value: "9090"
+        - name: PAXOS_JOIN_ONLY
+          valueFrom:
+            fieldRef:
+              apiVersion: v1
+              fieldPath: "metadata.annotations['paxos.dev/join-only']"
         - name: PAXOS_CLUSTER_NAME
           value: minimal
         - name: PAXOS_PEER_CERT_FILE
@@ -688,7 +694,7 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   annotations:
-    paxos.dev/applied-hash: "64cdb90173572720"
+    paxos.dev/applied-hash: "68dcf4377e31f232"
   labels:
     app.kubernetes.io/name: paxos-node
     app.kubernetes.io/instance: minimal
@@ -721,6 +727,7 @@ spec:
       annotations:
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: tmp
         paxos.dev/template-hash: "79967c073a95e0f9"
+        paxos.dev/join-only: "false"
       labels:
         app.kubernetes.io/name: paxos-node
         app.kubernetes.io/instance: minimal
@@ -793,6 +800,11 @@ spec:
           value: text
         - name: PAXOS_METRICS_PORT
           value: "9090"
+        - name: PAXOS_JOIN_ONLY
+          valueFrom:
+            fieldRef:
+              apiVersion: v1
+              fieldPath: "metadata.annotations['paxos.dev/join-only']"
         - name: PAXOS_CLUSTER_NAME
           value: minimal
         - name: PAXOS_PEER_CERT_FILE
@@ -904,7 +916,7 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   annotations:
-    paxos.dev/applied-hash: "79bf1864721e645c"
+    paxos.dev/applied-hash: "0611f4fcb557a31a"
   labels:
     app.kubernetes.io/name: paxos-node
     app.kubernetes.io/instance: minimal
@@ -937,6 +949,7 @@ spec:
       annotations:
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: tmp
         paxos.dev/template-hash: "38d38a2a575fc814"
+        paxos.dev/join-only: "false"
       labels:
         app.kubernetes.io/name: paxos-node
         app.kubernetes.io/instance: minimal
@@ -1009,6 +1022,11 @@ spec:
           value: text
         - name: PAXOS_METRICS_PORT
           value: "9090"
+        - name: PAXOS_JOIN_ONLY
+          valueFrom:
+            fieldRef:
+              apiVersion: v1
+              fieldPath: "metadata.annotations['paxos.dev/join-only']"
         - name: PAXOS_CLUSTER_NAME
           value: minimal
         - name: PAXOS_PEER_CERT_FILE
