@@ -25,8 +25,8 @@ public abstract record ViewOperation : Operation
 /// <summary>
 /// A read that returns its normal result if it is small and fast, and otherwise opens a view and returns a <see cref="ViewResult"/>.
 /// </summary>
-/// <param name="Read">A range, or a transaction of ranges.</param>
-/// <param name="BytesMax">The maximum size of the keys and values in a normal result.</param>
+/// <param name="Read">A range, a transaction of ranges, or the list of leases, whose view stays empty.</param>
+/// <param name="BytesMax">The maximum size of the keys and values, or of the leases' ids, in a normal result.</param>
 /// <param name="SliceBytes">The size of every slice but the last.</param>
 public sealed record BoundedReadOperation(Operation Read, int BytesMax, int SliceBytes) : ViewOperation;
 

@@ -252,6 +252,11 @@ public sealed class KeyValueStore
         return readBudget.TakeOrAbandon(reads.Run(read, bytesMax)) is { } result && !reads.IsTruncated ? result : null;
     }
 
+    /// <summary>Lists the leases if their ids have at most that size, and otherwise returns a view without content.</summary>
+    internal OperationResult ListFewLeases(Caller? caller, int bytesMax) => (long)leases.Leases.Count * sizeof(long) > bytesMax
+        ? new ViewResult(View: 0, Revision, Sizes: [])
+        : Read(Caller.Wrap(caller, new LeasesOperation()));
+
     /// <summary>Like <see cref="Read"/>, but null if an authorized read of keys, changes or leases takes more than one step.</summary>
     /// <param name="changesUntil">No later changes are returned.</param>
     public OperationResult? TryReadInOneStep(Operation operation, long changesUntil = long.MaxValue)

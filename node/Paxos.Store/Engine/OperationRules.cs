@@ -28,7 +28,8 @@ public static class OperationRules
         AccessOperation access => AccessEditor.CheckForm(access),
         // A wrapper that adds the authenticated caller.
         CalledOperation called => Check(called.Inner, limits),
-        BoundedReadOperation bounded => CheckView(HasOnlyRanges(bounded.Read), bounded.SliceBytes) ?? Check(bounded.Read, limits),
+        BoundedReadOperation bounded => CheckView(bounded.Read is LeasesOperation || HasOnlyRanges(bounded.Read), bounded.SliceBytes)
+            ?? Check(bounded.Read, limits),
         OpenViewOperation open => CheckView(open.Scans.Count > 0 && open.Scans.All(IsValidScan), open.SliceBytes)
             ?? open.Scans.Select(scan => Check(scan.Source, limits)).FirstOrDefault(failure => failure is not null),
         // A revision bump after a restore.

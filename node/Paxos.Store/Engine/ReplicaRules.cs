@@ -109,7 +109,8 @@ public static class ReplicaRules
     // No cluster without a history has waited at the cluster version 0.8.
     private static FailedResult DescribeWait(ReplicaState state) => state.History.Last is null ? Yielding : Unconfirmed;
 
-    private static bool ReadsKeys(Operation read) => read is RangeOperation or TransactionOperation or BoundedReadOperation;
+    private static bool ReadsKeys(Operation read) =>
+        read is RangeOperation or TransactionOperation or BoundedReadOperation { Read: not LeasesOperation };
 
     private static bool IsWellFormed(ReplicaOperation operation) => operation switch
     {

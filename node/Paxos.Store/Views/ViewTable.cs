@@ -42,6 +42,11 @@ public sealed class ViewTable(ViewLimits limits, Prng random)
     public (OperationResult? Result, ViewWork? Work) Serve(
         KeyValueStore store, ViewQuery query, Caller? caller, ViewOperation operation, Instant now)
     {
+        if (operation is BoundedReadOperation { Read: LeasesOperation } list)
+        {
+            return (OperationRules.Check(list) ?? store.ListFewLeases(caller, list.BytesMax), null);
+        }
+
         if (operation is BoundedReadOperation bounded && TryServeInline(store, caller, bounded) is { } small)
         {
             return (small, null);

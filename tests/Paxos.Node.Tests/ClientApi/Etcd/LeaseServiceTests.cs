@@ -26,6 +26,34 @@ public sealed class LeaseServiceTests
         Assert.Equal((0L, 3L), (range.Count, range.Header.Revision));
     }
 
+    [Theory]
+    [InlineData(3, false, 1)]
+    [InlineData(3, true, 2)]
+    [InlineData(1_200, false, 2)]
+    public async Task Only_a_long_list_of_leases_or_an_older_learner_costs_a_second_read(int count, bool isLearnerOlder, int reads)
+    {
+        await using var port = await EtcdPort.StartAsync();
+        var ids = Enumerable.Range(1, count).Select(id => (long)id).ToList();
+        foreach (var id in ids)
+        {
+            await port.Lease.LeaseGrantAsync(new LeaseGrantRequest { ID = id, TTL = 600 });
+        }
+
+        var seen = 0;
+        var refusal = OperationResultCodec.Encode(new FailedResult(StoreError.Malformed, "A view reads ranges and changes."));
+        port.Role.Instead = (request, operation) =>
+        {
+            seen += operation is LeasesOperation or BoundedReadOperation { Read: LeasesOperation } ? 1 : 0;
+            return isLearnerOlder && operation is BoundedReadOperation
+                ? new ClientResponse(request.RequestId, ClientResponseKind.Done, refusal, "")
+                : null;
+        };
+        var listed = await port.Lease.LeaseLeasesAsync(new LeaseLeasesRequest());
+
+        Assert.Equal(ids, listed.Leases.Select(lease => lease.ID));
+        Assert.Equal(reads, seen);
+    }
+
     [Fact]
     public async Task All_keys_of_a_large_lease_are_streamed_even_if_their_view_is_lost()
     {

@@ -14,6 +14,7 @@ internal sealed class LeaseResponder(EtcdStore store, ViewOpener views, Response
 {
     // A listed lease takes some 80 bytes in all of its forms, and the budget counts three copies of this.
     private const int BytesPerLease = 28;
+    private const int FewLeasesMax = ResponseBudget.SmallResponseBytesMax / BytesPerLease;
 
     /// <summary>Returns a lease's time to live. Many keys are streamed from a view.</summary>
     public async Task<LeaseTimeToLiveResponse> ReadTimeToLiveAsync(LeaseTimeToLiveRequest request, ServerCallContext context)
@@ -45,13 +46,34 @@ internal sealed class LeaseResponder(EtcdStore store, ViewOpener views, Response
     /// <summary>Lists the leases in one piece, because they have no revision at which a lost view could be opened again.</summary>
     public async Task<LeaseLeasesResponse> ListAsync(ServerCallContext context)
     {
+        // Few lists can reserve the memory of the longest at once, so a short one is asked for first.
+        if (await TryListFewAsync(context) is { } few)
+        {
+            return ToResponse(few);
+        }
+
         using var reservation = await budget.ReserveBufferedAsync(context, StoreLimits.WriteResponseBytesMax, store.DeadlineOf(context));
         var result = await store.RunAsync<LeasesResult>(new LeasesOperation(), RequestKind.LinearizableRead, "leases", context);
         ResponseBudget.Settle(reservation, (long)result.Leases.Count * BytesPerLease);
-        var response = new LeaseLeasesResponse { Header = store.HeaderAt(result.Revision) };
-        response.Leases.AddRange(result.Leases.Select(lease => new LeaseStatus { ID = lease }));
-        return await CreateWriter(context).WriteIfLargeAsync(response);
+        return await CreateWriter(context).WriteIfLargeAsync(ToResponse(result));
     }
+
+    private async Task<LeasesResult?> TryListFewAsync(ServerCallContext context)
+    {
+        try
+        {
+            var read = new BoundedReadOperation(new LeasesOperation(), FewLeasesMax * sizeof(long), ResponseBudget.SliceBytes);
+            return await store.RunAsync<OperationResult>(read, RequestKind.LinearizableRead, "leases", context) as LeasesResult;
+        }
+        catch (RpcException failure) when (failure.StatusCode == StatusCode.InvalidArgument)
+        {
+            // A learner of version 0.8 bounds only ranges.
+            return null;
+        }
+    }
+
+    private LeaseLeasesResponse ToResponse(LeasesResult result) =>
+        new() { Header = store.HeaderAt(result.Revision), Leases = { result.Leases.Select(lease => new LeaseStatus { ID = lease }) } };
 
     private ResponseWriter CreateWriter(ServerCallContext context) => new(context, slowCallers, context.CancellationToken);
 }
