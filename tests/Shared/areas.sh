@@ -76,7 +76,7 @@ test_node() {
 
 test_swarm_changes() {
   local name
-  for name in acceptors archive combined day-two hosts lost-swarm monitoring tls; do
+  for name in acceptors archive combined day-two hosts lost-swarm monitoring rebuild tls; do
     run "swarm-$name" "tests/swarm/$name.sh"
   done
 }

@@ -6,6 +6,7 @@ source build/image.sh
 readonly IMAGE=localhost/$FIRST
 readonly NETWORK=192.0.2
 engines=()
+engine_settings='{}'
 
 on() {
   DOCKER_HOST=unix://$work/$1/docker.sock "${@:2}"
@@ -14,7 +15,7 @@ on() {
 # Starts an engine whose host has this number, and joins it to the test's bridge.
 start_host() {
   local name=host$1 folder=$work/host$1
-  mkdir "$folder" && echo '{}' > "$folder/daemon.json" && ip netns add "$name" \
+  mkdir "$folder" && echo "$engine_settings" > "$folder/daemon.json" && ip netns add "$name" \
     && ip link add "$name" up master hosts type veth peer name eth0 netns "$name" \
     && ip -n "$name" -batch - <<< "link set lo up"$'\n'"link set eth0 up"$'\n'"address add $NETWORK.$1/24 dev eth0" || return 1
   # shellcheck disable=SC2016 # The arguments are the inner shell's.
