@@ -1,5 +1,4 @@
 using Paxos.Consensus.Gossip;
-using Paxos.Consensus.Gossip.Swim;
 using Paxos.Consensus.Log;
 using Paxos.Primitives;
 
