@@ -15,7 +15,7 @@ public sealed class StackDeployment(
     RolloutContext context, PaxosCluster resource, StackAccess access, DeploymentOptions options, TimeSpan timeout)
 {
     /// <summary>One finds the last store, and one the later volumes of its acceptors. Hosts that start late may need more.</summary>
-    private const int CorrectionsMax = 5;
+    internal const int CorrectionsMax = 5;
 
     private readonly DockerCli docker = DockerCli.FromEnvironment(context.ReadVariable);
 

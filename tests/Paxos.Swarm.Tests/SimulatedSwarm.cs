@@ -4,6 +4,7 @@ using Paxos.Deployment.Nodes;
 using Paxos.Deployment.Resource;
 using Paxos.Node.Protos;
 using Paxos.Primitives;
+using Paxos.Swarm.Rollout;
 using Paxos.Swarm.Rollout.Docker;
 using Paxos.Swarm.Rollout.Planning;
 
@@ -117,9 +118,12 @@ internal sealed class SimulatedSwarm(NodeLayout layout = NodeLayout.Separate)
 
     /// <summary>Returns the folder's new generation.</summary>
     /// <param name="changesMax">The deployment is interrupted after so many changes of services or users.</param>
+    /// <param name="corrections">How often nodes have refused their volumes during this deployment.</param>
     /// <exception cref="CommandFailure">The planner refuses.</exception>
-    public int Deploy(PaxosCluster cluster, DeploymentOptions options, CredentialsRecord folder, int changesMax = int.MaxValue)
+    public int Deploy(
+        PaxosCluster cluster, DeploymentOptions options, CredentialsRecord folder, int changesMax = int.MaxValue, int corrections = 0)
     {
+        Assert.True(corrections <= StackDeployment.CorrectionsMax, "The nodes go on refusing their volumes.");
         now += TimeSpan.FromMinutes(1);
         if (options.Recovery is null && StampRules.Follow("paxos", Observe()) is { } correction)
         {
@@ -141,7 +145,8 @@ internal sealed class SimulatedSwarm(NodeLayout layout = NodeLayout.Separate)
         changes.Take(changesMax).ToList().ForEach(step => Take(step, difference.Stack, planner.Cluster.Spec.Auth));
         if (Observe().Successors.Count > 0 && changes.Count <= changesMax)
         {
-            return Deploy(cluster, options, planner.NeedsFolder ? folder with { Generation = deployed!.Generation } : folder);
+            var next = planner.NeedsFolder ? folder with { Generation = deployed!.Generation } : folder;
+            return Deploy(cluster, options, next, corrections: corrections + 1);
         }
 
         Settle(led, DiskRules.CanMoveLearners(difference, observed) ? source : null);
