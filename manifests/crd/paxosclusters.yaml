@@ -5118,7 +5118,7 @@ spec:
                 type: object
                 properties:
                   acceptorSpread:
-                    description: "Anti-affinity between acceptors: Preferred shares a host if there is no other, or if no other has room within three minutes; Required leaves a pod Pending rather than share a host."
+                    description: "Anti-affinity between acceptors: Preferred shares a host if there is no other, or if no other has capacity within three minutes; Required leaves a pod Pending rather than share a host."
                     type: string
                     enum:
                     - Preferred

@@ -175,7 +175,7 @@ public enum PullPolicy
 
 public sealed record PlacementSpec
 {
-    [Field("Anti-affinity between acceptors: Preferred shares a host if there is no other, or if no other has room within three "
+    [Field("Anti-affinity between acceptors: Preferred shares a host if there is no other, or if no other has capacity within three "
         + "minutes; Required leaves a pod Pending rather than share a host.")]
     public Spread AcceptorSpread { get; init; } = Spread.Preferred;
 
