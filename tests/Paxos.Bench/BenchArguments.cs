@@ -14,7 +14,7 @@ internal sealed record BenchArguments
         """
         Usage: dotnet run -c Release --project tests/Paxos.Bench -- all|PART … [OPTION …]
           all, which the manual shows:
-            beside etcd      loads, pods, failover, memory, idle, restore, stalls; with strace: zones, regions, cloud;
+            beside etcd      loads, closed, pods, failover, memory, idle, restore, stalls; with strace: zones, regions, cloud;
                              under limits (cgroups): scaling, large, lists, flood, absence; in network namespaces: gray, costly
             alone            documented, archive, security, stages, sizing
           paired, which has no table, compares two builds or two systems

@@ -19,7 +19,7 @@ internal sealed class Parts(BenchArguments arguments, TextWriter progress)
     private static readonly string[] Comparing =
     [
         "loads", "zones", "regions", "cloud", "pods", "paired", "memory", "failover", "absence", "lists", "flood", "large", "stalls",
-        "gray", "costly", "scaling", "idle", "restore", "calls",
+        "gray", "costly", "scaling", "idle", "restore", "calls", "closed",
     ];
 
     private readonly OverloadParts overload = new(arguments, progress);
@@ -27,15 +27,17 @@ internal sealed class Parts(BenchArguments arguments, TextWriter progress)
     /// <summary>The parts that have a table in the manual.</summary>
     public static IReadOnlyList<string> OfManual { get; } =
     [
-        "loads", "documented", "zones", "regions", "cloud", "scaling", "pods", "failover", "memory", "idle", "archive", "restore", "large",
-        "lists", "flood", "absence", "stalls", "gray", "costly", "security", "stages", "sizing",
+        "loads", "closed", "documented", "zones", "regions", "cloud", "scaling", "pods", "failover", "memory", "idle", "archive", "restore",
+        "large", "lists", "flood", "absence", "stalls", "gray", "costly", "security", "stages", "sizing",
     ];
 
     /// <summary>The versions of the other programs in a part, each after a semicolon.</summary>
     public async Task<string> DescribePeersAsync(string part)
     {
         var systems = Comparing.Contains(part) ? SystemsOf(part) : [];
-        var goClient = part is "loads" or "zones" or "regions" or "scaling" ? await GoClient.FindAsync(arguments.Client) : null;
+        var goClient = part is "loads" or "closed" or "zones" or "regions" or "scaling"
+            ? await GoClient.FindAsync(arguments.Client)
+            : null;
         return (systems.Contains("etcd") ? $"; {await EtcdCluster.ReadNameAsync(arguments.Etcd)}" : "")
             + (part is "memory" ? $"; client: {BuiltInClient.Name}" : "")
             + (goClient is not null ? $"; client: {await goClient.ReadNameAsync()}" : "");
@@ -50,6 +52,8 @@ internal sealed class Parts(BenchArguments arguments, TextWriter progress)
                 return Goals(await new Documented(Seconds(10), arguments.Kills, progress).MeasureAsync());
             case "loads":
                 return await MeasureLoadsAsync(part, place: null);
+            case "closed":
+                return await MeasureClosedAsync(part);
             case "zones" or "regions":
                 return await MeasureLoadsAsync(part, part == "zones" ? Place.Zones : Place.Regions);
             case "cloud":
@@ -106,7 +110,7 @@ internal sealed class Parts(BenchArguments arguments, TextWriter progress)
         string[] able = part switch
         {
             "zones" or "regions" => ["etcd", "combined", "zoned", "apart"],
-            "memory" or "cloud" or "stalls" or "idle" or "calls" => ["etcd", "combined"],
+            "memory" or "cloud" or "stalls" or "idle" or "calls" or "closed" => ["etcd", "combined"],
             _ => ["etcd", "combined", "apart"],
         };
         var hasBothLayouts = part is "failover" or "zones" or "regions" or "gray" or "costly" or "scaling";
@@ -146,9 +150,16 @@ internal sealed class Parts(BenchArguments arguments, TextWriter progress)
     {
         var client = await GoClient.FindAsync(arguments.Client);
         var results = await new UsualLoads(arguments, client, Seconds(2), progress).MeasureAsync(SystemsOf(part), place);
+        return new(results, LoadTable.Of(results)) { Figures = [.. LoadTable.ToFigures(results)] };
+    }
+
+    private async Task<Report> MeasureClosedAsync(string part)
+    {
+        var client = await GoClient.FindAsync(arguments.Client);
+        var results = await new UsualLoads(arguments, client, Seconds(2), progress).MeasureClosedAsync(SystemsOf(part));
         return new(results, LoadTable.Of(results))
         {
-            Headline = place == Place.Zones ? Headline.Of(await EtcdCluster.ReadNameAsync(arguments.Etcd), results) : null,
+            Headline = Headline.Of(await EtcdCluster.ReadNameAsync(arguments.Etcd), results),
             Figures = [.. LoadTable.ToFigures(results)],
         };
     }

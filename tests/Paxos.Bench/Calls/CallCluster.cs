@@ -3,6 +3,7 @@ using Grpc.Core;
 using Paxos.Administration.Connections;
 using Paxos.Administration.Security;
 using Paxos.Administration.Tls;
+using Paxos.Bench.Rounds;
 using Paxos.Bench.Systems;
 using Paxos.Cli.Commands;
 using Paxos.Node.Protos.Etcd;
@@ -13,10 +14,21 @@ namespace Paxos.Bench.Calls;
 /// <summary>A store's programs.</summary>
 /// <param name="Server">The command that takes etcd's flags.</param>
 /// <param name="Client">The program that takes etcdctl's commands.</param>
-internal sealed record StorePrograms(string Name, string[] Server, string Client);
+internal sealed record StorePrograms(string Name, string[] Server, string Client)
+{
+    public static async Task<StorePrograms> FindAsync(string system, BenchArguments arguments)
+    {
+        var server = Path.GetFullPath(
+            system == "etcd" ? arguments.Etcd ?? EtcdPrograms.Server : await SystemStart.FindProgramAsync(system, arguments));
+        var folder = Path.GetDirectoryName(server)!;
+        return system == "etcd"
+            ? new(system, [server], Path.Combine(folder, "etcdctl"))
+            : new(system, [server, "etcd"], new Programs(Root: "", Path.GetDirectoryName(folder)!).Control);
+    }
+}
 
 /// <summary>Three members of either store, with the same flags and the data of the <see cref="CallCatalog"/>.</summary>
-internal sealed class CallCluster : IAsyncDisposable
+internal sealed class CallCluster : ILoadTarget
 {
     public const int MemberCount = 3;
 
@@ -47,28 +59,31 @@ internal sealed class CallCluster : IAsyncDisposable
 
     public HttpClient Http { get; }
 
-    /// <summary>That of all members, since their start.</summary>
-    public TimeSpan ProcessorTime => members.Aggregate(TimeSpan.Zero, (sum, member) => sum + ProcessUsage.ProcessorTime(member.ProcessId));
+    public string Name => Programs.Name;
 
+    public IReadOnlyList<int> ProcessIds => [.. members.Select(member => member.ProcessId)];
+
+    public IReadOnlyList<string> LoginOptions =>
+        tls is null ? [] : [$"--cacert={tls.ClientsAuthority.TrustFile}", $"--user={CallCatalog.User}:{CallCatalog.Password}"];
+
+    /// <summary>Starts a cluster of each store, and ends them when <paramref name="measure"/> is done.</summary>
     /// <param name="isSecure">With TLS on both ports, and users.</param>
-    public static async Task<CallCluster> StartAsync(StorePrograms programs, bool isSecure)
+    public static async Task WithAllAsync(IEnumerable<StorePrograms> stores, bool isSecure, Func<List<CallCluster>, Task> measure)
     {
-        var cluster = new CallCluster(programs, isSecure);
+        List<CallCluster> clusters = [];
         try
         {
-            await cluster.StartMembersAsync();
-            await Parallel.ForEachAsync(CallCatalog.Data, new ParallelOptions { MaxDegreeOfParallelism = 32 }, async (step, _) =>
+            foreach (var store in stores)
             {
-                using var caller = new GrpcCaller(cluster.Channels[0], token: null, CallShape.Unary, [step]);
-                await caller.CallAsync();
-            });
-            await (isSecure ? cluster.AddUsersAsync() : Task.CompletedTask);
-            return cluster;
+                clusters.Add(new CallCluster(store, isSecure));
+                await clusters[^1].StartAsync();
+            }
+
+            await measure(clusters);
         }
-        catch
+        finally
         {
-            await cluster.DisposeAsync();
-            throw;
+            await Task.WhenAll(clusters.Select(cluster => cluster.DisposeAsync().AsTask()));
         }
     }
 
@@ -101,6 +116,17 @@ internal sealed class CallCluster : IAsyncDisposable
         return await EtcdCluster.AnswersAsync(channel, TimeSpan.FromSeconds(10));
     }
 
+    private async Task StartAsync()
+    {
+        await StartMembersAsync();
+        await Parallel.ForEachAsync(CallCatalog.Data, new ParallelOptions { MaxDegreeOfParallelism = 32 }, async (step, _) =>
+        {
+            using var caller = new GrpcCaller(Channels[0], token: null, CallShape.Unary, [step]);
+            await caller.CallAsync();
+        });
+        await (tls is null ? Task.CompletedTask : AddUsersAsync());
+    }
+
     private async Task StartMembersAsync()
     {
         foreach (var member in members)
@@ -129,7 +155,6 @@ internal sealed class CallCluster : IAsyncDisposable
     {
         var auth = Channels[0].Etcd.Auth;
         var options = new CallOptions(deadline: DateTime.UtcNow + TimeLimits.Process);
-        var prefix = ByteString.CopyFromUtf8(CallCatalog.Prefix);
         string[] users = [TlsFolder.RootUser, CallCatalog.User];
         foreach (var name in users)
         {
@@ -138,8 +163,12 @@ internal sealed class CallCluster : IAsyncDisposable
             await auth.UserGrantRoleAsync(new() { User = name, Role = name }, options);
         }
 
-        var right = new Permission { PermType = Permission.Types.Type.Readwrite, Key = prefix, RangeEnd = StoreKey.EndOfPrefix(prefix) };
-        await auth.RoleGrantPermissionAsync(new() { Name = CallCatalog.User, Perm = right }, options);
+        foreach (var key in new[] { CallCatalog.Prefix, GoClient.Prefix }.Select(ByteString.CopyFromUtf8))
+        {
+            var right = new Permission { PermType = Permission.Types.Type.Readwrite, Key = key, RangeEnd = StoreKey.EndOfPrefix(key) };
+            await auth.RoleGrantPermissionAsync(new() { Name = CallCatalog.User, Perm = right }, options);
+        }
+
         await auth.AuthEnableAsync(new(), options);
         foreach (var name in users)
         {

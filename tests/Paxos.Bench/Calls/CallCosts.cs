@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using Paxos.Bench.Rounds;
 using Paxos.Bench.Systems;
 using Paxos.Processes;
 
@@ -27,7 +28,7 @@ internal sealed class CallCosts(BenchArguments arguments, TextWriter progress)
             throw new NotSupportedException($"No case matches '{arguments.Cases}'. They have names like '{CallCase.All[0]}'.");
         }
 
-        var programs = await Task.WhenAll(systems.Select(FindProgramsAsync));
+        var programs = await Task.WhenAll(systems.Select(system => StorePrograms.FindAsync(system, arguments)));
         if (cases.Any(one => one.Route == CallRoute.Command) && programs.FirstOrDefault(it => !File.Exists(it.Client)) is { } lacking)
         {
             throw new NotSupportedException($"There is no '{lacking.Client}'. Put it there, or leave commands out: --cases 'gRPC|JSON'.");
@@ -36,23 +37,13 @@ internal sealed class CallCosts(BenchArguments arguments, TextWriter progress)
         List<CallCost> costs = [];
         foreach (var setup in cases.GroupBy(one => one.IsSecure))
         {
-            List<CallCluster> clusters = [];
-            try
+            await CallCluster.WithAllAsync(programs, isSecure: setup.Key, async clusters =>
             {
-                foreach (var store in programs)
-                {
-                    clusters.Add(await CallCluster.StartAsync(store, isSecure: setup.Key));
-                }
-
                 foreach (var one in setup)
                 {
                     costs.AddRange(await MeasureAsync(one, clusters));
                 }
-            }
-            finally
-            {
-                await Task.WhenAll(clusters.Select(cluster => cluster.DisposeAsync().AsTask()));
-            }
+            });
         }
 
         return costs;
@@ -75,16 +66,6 @@ internal sealed class CallCosts(BenchArguments arguments, TextWriter progress)
         return calls.Sum();
     }
 
-    private async Task<StorePrograms> FindProgramsAsync(string system)
-    {
-        var server = Path.GetFullPath(
-            system == "etcd" ? arguments.Etcd ?? EtcdPrograms.Server : await SystemStart.FindProgramAsync(system, arguments));
-        var folder = Path.GetDirectoryName(server)!;
-        return system == "etcd"
-            ? new(system, [server], Path.Combine(folder, "etcdctl"))
-            : new(system, [server, "etcd"], new Programs(Root: "", Path.GetDirectoryName(folder)!).Control);
-    }
-
     private async Task<CallCost[]> MeasureAsync(CallCase one, List<CallCluster> clusters)
     {
         var (ofMembers, ofClient) = (CreateCost(isOfClient: false), CreateCost(isOfClient: true));
@@ -97,9 +78,9 @@ internal sealed class CallCosts(BenchArguments arguments, TextWriter progress)
         {
             foreach (var index in Enumerable.Range(round, clusters.Count).Select(index => index % clusters.Count))
             {
-                var (members, children) = (clusters[index].ProcessorTime, ProcessUsage.TimeOfEndedChildren());
+                var (members, children) = (Sampling.ProcessorTimeOf(clusters[index]), ProcessUsage.TimeOfEndedChildren());
                 var calls = await RunAsync(callers[index], one.Callers, Turn);
-                ofMembers.Microseconds[index][round] = (clusters[index].ProcessorTime - members).TotalMicroseconds / calls;
+                ofMembers.Microseconds[index][round] = (Sampling.ProcessorTimeOf(clusters[index]) - members).TotalMicroseconds / calls;
                 ofClient.Microseconds[index][round] = (ProcessUsage.TimeOfEndedChildren() - children).TotalMicroseconds / calls;
             }
         }

@@ -4,6 +4,8 @@ package main
 
 import (
 	"context"
+	"crypto/tls"
+	"crypto/x509"
 	"encoding/json"
 	"flag"
 	"fmt"
@@ -43,6 +45,8 @@ func main() {
 	watchers := flag.Int("watchers", 0, "watches that get each event")
 	streams := flag.Int("streams", 3, "streams that those watches share")
 	duration := flag.Duration("duration", 3*time.Second, "how long it is measured")
+	authority := flag.String("cacert", "", "the file with the servers' CA, for TLS")
+	login := flag.String("user", "", "name:password of the load's user; root must have the same password")
 	printsVersion := flag.Bool("version", false, "prints the version of the client")
 	flag.Parse()
 	if *printsVersion {
@@ -61,23 +65,38 @@ func main() {
 	value := make([]byte, *valueBytes)
 	must(rand.New(rand.NewSource(1)).Read(value))
 	r := &run{ctx: ctx, workers: *workers, keys: *keys, watchers: *watchers, streams: *streams, value: string(value)}
+	user, password, _ := strings.Cut(*login, ":")
 	for _, endpoint := range strings.Split(*endpoints, ",") {
-		r.clients = append(r.clients, must(clientv3.New(clientv3.Config{Endpoints: []string{endpoint}, DialTimeout: 10 * time.Second})))
+		r.clients = append(r.clients, connect(endpoint, *authority, user, password))
 	}
-	r.clear()
+	administrator := r.clients[0]
+	if user != "" {
+		administrator = connect(strings.Split(*endpoints, ",")[0], *authority, "root", password)
+	}
+	r.clear(administrator)
 	outcome := measure(prepare(r), r.workers, *duration)
 	check(json.NewEncoder(os.Stdout).Encode(outcome))
 }
 
+func connect(endpoint, authority, user, password string) *clientv3.Client {
+	config := clientv3.Config{Endpoints: []string{endpoint}, DialTimeout: 10 * time.Second, Username: user, Password: password}
+	if authority != "" {
+		config.Endpoints = []string{"https://" + endpoint}
+		config.TLS = &tls.Config{RootCAs: x509.NewCertPool()}
+		config.TLS.RootCAs.AppendCertsFromPEM(must(os.ReadFile(authority)))
+	}
+	return must(clientv3.New(config))
+}
+
 // clear removes what earlier runs have left, so that each begins with the same store.
-func (r *run) clear() {
-	must(r.clients[0].Delete(r.ctx, prefix, clientv3.WithPrefix()))
-	revision := must(r.clients[0].Put(r.ctx, "/cleared", "")).Header.Revision
-	must(r.clients[0].Compact(r.ctx, revision, clientv3.WithCompactPhysical()))
+func (r *run) clear(administrator *clientv3.Client) {
+	must(administrator.Delete(r.ctx, prefix, clientv3.WithPrefix()))
+	revision := must(administrator.Put(r.ctx, "/cleared", "")).Header.Revision
+	must(administrator.Compact(r.ctx, revision, clientv3.WithCompactPhysical()))
 
 	// A watch at a member that lags would get the deletions.
 	for _, client := range r.clients {
-		must(client.Get(r.ctx, "/cleared"))
+		must(client.Get(r.ctx, prefix))
 	}
 }
 

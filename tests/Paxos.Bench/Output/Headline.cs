@@ -3,7 +3,7 @@ using Paxos.Bench.Rounds;
 
 namespace Paxos.Bench.Output;
 
-/// <summary>The README's figures: the rates of three combined nodes and of etcd under some of the usual loads.</summary>
+/// <summary>The README's figures: the rates of three combined nodes and of etcd under some usual loads, with TLS and users.</summary>
 /// <param name="Etcd">Its name and version.</param>
 internal sealed record Headline(string Etcd, IReadOnlyList<(double Ours, double Etcd)> Rates)
 {
@@ -14,6 +14,8 @@ internal sealed record Headline(string Etcd, IReadOnlyList<(double Ours, double 
         ("get", "linearizable reads, 256 at once", "leituras linearizáveis, 256 simultâneas"),
         ("lone", "writes, one at a time", "escritas, uma de cada vez"),
     ];
+
+    public static IEnumerable<string> Loads => Rows.Select(row => row.Load);
 
     public string English =>
         Markdown(CultureInfo.InvariantCulture, ["a second", "this store", Etcd, "ratio"], Rows.Select(row => row.English));

@@ -8,6 +8,9 @@ namespace Paxos.Bench.Rounds;
 /// <summary>Runs the program in the folder <c>GoClient</c>, which sends loads through etcd's client for Go.</summary>
 internal sealed class GoClient(string program)
 {
+    /// <summary>The keys of its loads.</summary>
+    public const string Prefix = "/load/";
+
     private const string DebianLibraries = "/usr/share/gocode";
 
     /// <param name="program">A build of it; null to build it with Debian's client.</param>
@@ -33,10 +36,10 @@ internal sealed class GoClient(string program)
 
     public async Task<string> ReadNameAsync() => (await Command.RunAsync(".", program, "--version")).Trim();
 
-    public async Task<Sample> RunAsync(ISystem system, UsualLoad load, int seconds)
+    public async Task<Sample> RunAsync(ILoadTarget system, UsualLoad load, int seconds)
     {
         var endpoints = string.Join(',', system.Endpoints.Select(endpoint => $"{endpoint.Host}:{endpoint.Port}"));
-        string[] arguments = [$"--endpoints={endpoints}", $"--duration={seconds}s", .. load.Options.Split(' ')];
+        string[] arguments = [$"--endpoints={endpoints}", $"--duration={seconds}s", .. system.LoginOptions, .. load.Options.Split(' ')];
         using var process = Process.Start(new ProcessStartInfo(program, arguments) { RedirectStandardOutput = true })!;
         await ReadLineAsync();
         var before = Sampling.ProcessorTimeOf(system);

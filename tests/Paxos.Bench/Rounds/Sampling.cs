@@ -10,7 +10,7 @@ internal static class Sampling
     public static readonly TimeSpan Warmup = TimeSpan.FromSeconds(1);
 
     /// <summary>The order of a round. Each system is the first one in some.</summary>
-    public static IEnumerable<ISystem> InTurn(IReadOnlyList<ISystem> systems, int round) =>
+    public static IEnumerable<T> InTurn<T>(IReadOnlyList<T> systems, int round) =>
         systems.Skip(round % systems.Count).Concat(systems.Take(round % systems.Count));
 
     /// <summary>Measures for some seconds, after one that does not count.</summary>
@@ -39,6 +39,6 @@ internal static class Sampling
     public static double StandardError(IReadOnlyList<double> values) =>
         values.Count < 2 ? 0 : Math.Sqrt(values.Average(value => Math.Pow(value - values.Average(), 2)) / (values.Count - 1));
 
-    public static TimeSpan ProcessorTimeOf(ISystem system) =>
+    public static TimeSpan ProcessorTimeOf(ILoadTarget system) =>
         system.ProcessIds.Aggregate(TimeSpan.Zero, (sum, id) => sum + ProcessUsage.ProcessorTime(id));
 }

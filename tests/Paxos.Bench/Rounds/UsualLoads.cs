@@ -1,4 +1,6 @@
+using Paxos.Bench.Calls;
 using Paxos.Bench.Distance;
+using Paxos.Bench.Output;
 using Paxos.Bench.Systems;
 
 namespace Paxos.Bench.Rounds;
@@ -26,7 +28,22 @@ internal sealed class UsualLoads(BenchArguments arguments, GoClient client, int 
         return results;
     }
 
-    private async Task RunRoundsAsync(IReadOnlyList<ISystem> systems, UsualLoad load, Dictionary<string, LoadSamples> samples)
+    /// <summary>Measures the README's loads on loopback, with TLS on both ports and a user who may use only the load's keys.</summary>
+    public async Task<IReadOnlyList<LoadSamples>> MeasureClosedAsync(IReadOnlyList<string> names)
+    {
+        var stores = await Task.WhenAll(names.Select(name => StorePrograms.FindAsync(name, arguments)));
+        var results = new List<LoadSamples>();
+        foreach (var load in UsualLoad.All.Where(load => Headline.Loads.Contains(load.Name) && arguments.Loads.Contains(load.Name)))
+        {
+            var samples = names.ToDictionary(name => name, name => new LoadSamples(load, name, []));
+            results.AddRange(samples.Values);
+            await CallCluster.WithAllAsync(stores, isSecure: true, clusters => RunRoundsAsync(clusters, load, samples));
+        }
+
+        return results;
+    }
+
+    private async Task RunRoundsAsync(IReadOnlyList<ILoadTarget> systems, UsualLoad load, Dictionary<string, LoadSamples> samples)
     {
         for (var round = 0; round < arguments.Rounds; round++)
         {
