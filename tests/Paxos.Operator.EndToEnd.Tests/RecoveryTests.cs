@@ -48,12 +48,14 @@ public sealed class RecoveryTests(ITestOutputHelper output) : ExclusiveHostsTest
             await Shell.RunAsync("find", await Hosts.VolumeOfAsync($"orders-acceptor{number}-g1"), "-mindepth", "1", "-delete");
         }
 
-        await Task.WhenAll(founders.Select(pod => Hosts.CrashAsync(pod.Name)));
+        // A node that has noticed the loss has ended by itself, and cannot be killed.
+        var crashes = Task.WhenAll(founders.Select(pod => Hosts.CrashAsync(pod.Name)));
+        await crashes.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
 
         foreach (var pod in founders)
         {
-            await cluster.EventuallyAsync($"{pod.Name} only joins", async () =>
-                (await Hosts.LogOfAsync(pod.Name)).Contains("may only join a formed cluster", StringComparison.Ordinal));
+            await cluster.EventuallyAsync($"{pod.Name} waits for its former data", async () =>
+                (await Hosts.LogOfAsync(pod.Name)).Contains("bring back the data folder of", StringComparison.Ordinal));
         }
 
         output.WriteLine(await cluster.UntilConditionAsync("Degraded", "True", "QuorumLost"));

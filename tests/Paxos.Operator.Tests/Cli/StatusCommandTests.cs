@@ -94,6 +94,9 @@ public sealed class StatusCommandTests
         world.Execute(world.Plan());
         world.MakePods();
 
+        // The pods have their first hosts, so the operator lifts the rule that spreads them.
+        world.Execute(world.Plan());
+
         await CheckAsync("forming", world);
     }
 
