@@ -1,7 +1,6 @@
 using System.Diagnostics;
 using Paxos.Bench.Rounds;
 using Paxos.Bench.Systems;
-using Paxos.Processes;
 
 namespace Paxos.Bench.Calls;
 
