@@ -260,6 +260,9 @@ internal sealed class Counters
     /// <summary>Value files that were deleted.</summary>
     public long ValueFilesDeleted { get; set; }
 
+    /// <summary>Records of learners' logs that refer to value files, written or recovered.</summary>
+    public long SeparatedRecords { get; set; }
+
     /// <summary>Times that a learner found values damaged.</summary>
     public long ValuesDamaged { get; set; }
 

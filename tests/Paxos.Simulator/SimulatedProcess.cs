@@ -5,6 +5,7 @@ using Paxos.Consensus.Log;
 using Paxos.Consensus.Messages;
 using Paxos.Consensus.Nodes;
 using Paxos.Disk;
+using Paxos.Disk.Journals;
 using Paxos.Primitives;
 using Paxos.Primitives.Timing;
 using Paxos.Serving;
@@ -163,6 +164,7 @@ internal sealed class SimulatedProcess
             roles.Add(new SimulatedRole(world, node, disk));
             foreach (var record in recovered.GetValueOrDefault(role) ?? [])
             {
+                Values.Follow(node.Id, record);
                 node.Recover(record);
             }
         }
@@ -172,6 +174,10 @@ internal sealed class SimulatedProcess
         // A role gets a tick before its first message.
         Tick(Incarnation);
     }
+
+    /// <summary>Its learner's log, as the archive reads it. Call it at a start.</summary>
+    public LearnerLogReader OpenLog() =>
+        new((Learner)NodeOf(Role.Learner)!, DiskOf(Role.Learner).Blocks, DiskOf(Role.Learner).Index!, Values.ForLogReader());
 
     /// <summary>The process dies at once; with the power its disks lose what was not synced.</summary>
     public void Crash(bool isPowerLost = true)

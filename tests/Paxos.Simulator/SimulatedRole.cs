@@ -86,6 +86,7 @@ internal sealed class SimulatedRole(World world, BaseNode node, SimulatedDisk? d
         foreach (var record in effects.Records)
         {
             world.Checkers.RecordAsked(Id, record);
+            world.Find(Id.Name)!.Values.Follow(Id, record);
         }
 
         if (mayHaveApplied && node is Learner learner)

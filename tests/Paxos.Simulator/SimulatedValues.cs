@@ -1,4 +1,7 @@
+using Paxos.Consensus.Log;
+using Paxos.Consensus.Messages;
 using Paxos.Primitives;
+using Paxos.Primitives.Encoding;
 using Paxos.Serving.Messages;
 using Paxos.Serving.Roles;
 using Paxos.Serving.Snapshots;
@@ -8,7 +11,7 @@ namespace Paxos.Simulator;
 
 /// <summary>
 /// A learner's value files. Reads come late and in any order, the disk is full now and then, and a power loss leaves anything of what was
-/// not synced. It also checks rules W1 and W2, and that nothing is read before it is written.
+/// not synced. It also checks rules W1, W2 and U3, and that nothing is read before it is written.
 /// </summary>
 internal sealed class SimulatedValues(NodeId owner, World world) : IValueFiles
 {
@@ -16,6 +19,10 @@ internal sealed class SimulatedValues(NodeId owner, World world) : IValueFiles
 
     private readonly SortedDictionary<long, File> files = [];
     private readonly HashSet<long> damaged = [];
+
+    // The last slot of the learner's log with a value in each file, and the last slot that is trimmed.
+    private readonly Dictionary<long, Slot> logged = [];
+    private Slot trimmedTo;
     private long busyUntil;
 
     /// <inheritdoc/>
@@ -40,7 +47,35 @@ internal sealed class SimulatedValues(NodeId owner, World world) : IValueFiles
     {
         Found = [.. files.Select(file => (file.Key, (long)file.Value.Bytes.Count))];
         busyUntil = 0;
+        logged.Clear();
+        trimmedTo = Slot.None;
     }
+
+    /// <summary>A role of the process recovers a record, or asks for one.</summary>
+    public void Follow(NodeId role, DurableRecord record)
+    {
+        if (role == owner && record is TrimRecord trim)
+        {
+            trimmedTo = Slot.Max(trimmedTo, trim.TrimmedTo);
+        }
+        else if (record is SeparatedChosenRecord chosen)
+        {
+            if (Process.NodeOf(Role.Learner) is Learner { AppliedTo: var applied, Store.Version: var version }
+                && applied >= chosen.Slot && version < ClusterVersion.SeparatedLog)
+            {
+                throw new ViolationException(Checker, $"U3: {owner} logs a record that a program of version {version} cannot read");
+            }
+
+            world.Counters.SeparatedRecords++;
+            foreach (var file in chosen.Values.Select(value => ValuePlace.FileOf(value.Address)))
+            {
+                logged[file] = Slot.Max(logged.GetValueOrDefault(file), chosen.Slot);
+            }
+        }
+    }
+
+    /// <summary>The files for a reader of the log, which also meets records whose values a crash has kept from being written.</summary>
+    public IValueFiles ForLogReader() => new LogReaderFiles(this);
 
     /// <summary>Takes what the learner asks of its process.</summary>
     public void Take(ValueWork work)
@@ -123,6 +158,12 @@ internal sealed class SimulatedValues(NodeId owner, World world) : IValueFiles
             throw new ViolationException(Checker, $"W2: {owner} deletes value file {file}, which a snapshot or an open view names");
         }
 
+        // The log gives up its files on a full disk.
+        if (logged.GetValueOrDefault(file) > trimmedTo && FullUntil == 0 && CapacityBytes is null)
+        {
+            throw new ViolationException(Checker, $"W2: {owner} deletes value file {file}, which slot {logged[file]} of its log names");
+        }
+
         world.Counters.ValueFilesDeleted += files.Remove(file) ? 1 : 0;
     }
 
@@ -184,6 +225,21 @@ internal sealed class SimulatedValues(NodeId owner, World world) : IValueFiles
                 file.Bytes[at] ^= 1;
                 break;
         }
+    }
+
+    private sealed class LogReaderFiles(SimulatedValues values) : IValueFiles
+    {
+        public IReadOnlyList<(long File, long Bytes)> Found => values.Found;
+
+        public bool TryRead(long address, Span<byte> value) =>
+            ValuePlace.OffsetOf(address) + value.Length <= values.files.GetValueOrDefault(ValuePlace.FileOf(address))?.Bytes.Count
+            && values.TryRead(address, value);
+
+        public string Write(long address, IReadOnlyList<ReadOnlyMemory<byte>> values) => throw new NotSupportedException();
+
+        public void Sync() => throw new NotSupportedException();
+
+        public void Delete(long file) => throw new NotSupportedException();
     }
 
     private sealed class File

@@ -28,6 +28,8 @@ public static class RecordCodec
         PromiseRecord it => writer.Kind(RecordKind.Promise).FixedBallot(it.Ballot),
         VoteRecord it => writer.Kind(RecordKind.Vote).FixedBallot(it.Ballot).Slot(it.Slot).Slot(it.ChosenTo).Batch(it.Batch),
         ChosenRecord it => writer.Kind(RecordKind.Chosen).Slot(it.Slot).Batch(it.Batch),
+        SeparatedChosenRecord it => writer.Kind(RecordKind.SeparatedChosen).Slot(it.Slot).Fixed64(it.Digest).ImmutableBytes(it.Rest)
+            .List(it.Values, WriteReference),
         TrimRecord it => writer.Kind(RecordKind.Trim).Slot(it.TrimmedTo),
         DivergedRecord it => writer.Kind(RecordKind.Diverged).Text(it.Learner).Disk(it.Disk).Text(it.Reason),
         KnownPositionsRecord it => writer.Kind(RecordKind.KnownPositions).Positions(it.Positions),
@@ -46,6 +48,8 @@ public static class RecordCodec
             RecordKind.Promise => new PromiseRecord(reader.FixedBallot()),
             RecordKind.Vote => ReadVote(ref reader),
             RecordKind.Chosen => new ChosenRecord(reader.Slot(), reader.Batch()),
+            RecordKind.SeparatedChosen =>
+                new SeparatedChosenRecord(reader.Slot(), reader.Fixed64(), reader.Bytes(), reader.List(ReadReference)),
             RecordKind.Trim => new TrimRecord(reader.Slot()),
             RecordKind.Diverged => new DivergedRecord(reader.Text(), reader.Disk(), reader.Text()),
             RecordKind.KnownPositions => new KnownPositionsRecord(reader.Positions()),
@@ -66,6 +70,7 @@ public static class RecordCodec
             {
                 VoteRecord vote => (vote.Slot, vote.Ballot),
                 ChosenRecord chosen => (chosen.Slot, Ballot.Zero),
+                SeparatedChosenRecord chosen => (chosen.Slot, Ballot.Zero),
                 PromiseRecord promise => (Slot.None, promise.Ballot),
                 _ => (Slot.None, Ballot.Zero),
             };
@@ -97,6 +102,12 @@ public static class RecordCodec
         return new VoteRecord(ballot, slot, reader.Batch(), chosenTo);
     }
 
+    private static ByteWriter WriteReference(ByteWriter writer, ValueReference value) =>
+        writer.Fixed32((uint)value.Offset).Fixed32((uint)value.Length).Fixed64((ulong)value.Address);
+
+    private static ValueReference ReadReference(ref ByteReader reader) =>
+        new((int)reader.Fixed32(), (int)reader.Fixed32(), (long)reader.Fixed64());
+
     // The journal stores ballots as fixed-width integers, unlike network messages.
     private static ByteWriter FixedBallot(this ByteWriter writer, Ballot ballot) =>
         writer.Fixed32(ballot.Epoch).Fixed64(ballot.Round).Fixed64(ballot.Owner);
@@ -114,4 +125,5 @@ internal enum RecordKind : byte
     Trim = 5,
     Diverged = 6,
     KnownPositions = 7,
+    SeparatedChosen = 8,
 }

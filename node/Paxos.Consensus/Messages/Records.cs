@@ -35,6 +35,19 @@ public sealed record VoteRecord(Ballot Ballot, Slot Slot, Batch Batch, Slot Chos
 /// <summary>A batch known to be chosen: an entry of a learner's log, or the repair of an acceptor's damaged vote.</summary>
 public sealed record ChosenRecord(Slot Slot, Batch Batch) : DurableRecord;
 
+/// <summary>An entry of a learner's log without its large values, which are in the learner's value files.</summary>
+/// <param name="Digest">The digest of the whole batch.</param>
+/// <param name="Rest">The batch's bytes before, between and after the values.</param>
+/// <param name="Values">At least one, in the order of the batch, which is also that of their addresses.</param>
+public sealed record SeparatedChosenRecord(Slot Slot, ulong Digest, ReadOnlyMemory<byte> Rest, IReadOnlyList<ValueReference> Values)
+    : DurableRecord;
+
+/// <summary>A part of a batch, and its address in the value files.</summary>
+public readonly record struct ValueReference(int Offset, int Length, long Address)
+{
+    public int End => Offset + Length;
+}
+
 /// <summary>
 /// Marks the journal's records up to a slot as obsolete, because durable snapshots cover them. An acceptor relies on the learners'
 /// snapshots (rule T2), and a learner on an older snapshot of its own. The host first makes this record durable in the superblock, and then

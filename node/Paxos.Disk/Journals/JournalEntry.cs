@@ -69,7 +69,7 @@ internal sealed class JournalEntry
         Records.Add(record);
         Encoded.Add(encoded);
         Bytes += bytes;
-        IsEssential &= record is not (VoteRecord or ChosenRecord);
+        IsEssential &= record is not (VoteRecord or ChosenRecord or SeparatedChosenRecord);
     }
 }
 

@@ -26,6 +26,9 @@ public sealed class VoteReader
         extents = index.Find(coveredSlots);
     }
 
+    /// <summary>Restores a batch whose large values are in a learner's value files; null if it cannot.</summary>
+    internal Func<SeparatedChosenRecord, Batch?>? Join { get; init; }
+
     /// <returns>A <see cref="JournalReadResponse"/>, or <see cref="JournalReadFailed"/>.</returns>
     /// <exception cref="DiskException">The disk fails other than by single blocks: the process must exit.</exception>
     public Message Read(IDisk disk)
@@ -54,7 +57,13 @@ public sealed class VoteReader
         {
             foreach (var record in intact.Records)
             {
-                if (ToVote(RecordCodec.Decode(record)) is { } vote && coveredSlots.Contains(vote.Slot))
+                var decoded = RecordCodec.Decode(record);
+                if (decoded is SeparatedChosenRecord { Slot: var slot } separated && coveredSlots.Contains(slot)
+                    && Join?.Invoke(separated) is { } batch)
+                {
+                    Set(new Vote(slot, Ballot.Zero, batch, IsChosen: true));
+                }
+                else if (ToVote(decoded) is { } vote && coveredSlots.Contains(vote.Slot))
                 {
                     // Copy the batch, because a reference into the group's buffer would keep the whole group in memory.
                     Set(intact.Records.Count == 1 ? vote : vote with { Batch = Batch.Decode(vote.Batch.Bytes.ToArray()) });

@@ -18,6 +18,9 @@ public readonly record struct ClusterVersion(byte Major, byte Minor) : IComparab
     /// <summary>A replica that has stopped can be locked, and be given a root.</summary>
     public static ClusterVersion LockWhileStopped { get; } = new(0, 9);
 
+    /// <summary>A learner's log refers to its value files.</summary>
+    public static ClusterVersion SeparatedLog { get; } = new(0, 9);
+
     /// <summary>The oldest program that works beside this one. Its formats are written whatever the cluster version is.</summary>
     public static ClusterVersion Previous { get; } = new(0, 8);
 

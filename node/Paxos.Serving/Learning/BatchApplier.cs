@@ -25,6 +25,7 @@ internal sealed class BatchApplier(
     RestoreCoordinator restore,
     ValueStorage values,
     BatchGate gate,
+    LearnerLog log,
     Subscriptions subscriptions,
     WaitingWatches watches)
 {
@@ -68,6 +69,23 @@ internal sealed class BatchApplier(
         // Under load, every tick may find a batch in progress.
         snapshots.StartIfDue();
         return true;
+    }
+
+    /// <summary>Replays a record of the log at a start. From a damaged record or a restore command on, slots are fetched again.</summary>
+    public void Recover(DurableRecord record)
+    {
+        var slot = state.AppliedTo.Next;
+        var batch = record switch
+        {
+            ChosenRecord chosen when chosen.Slot == slot => chosen.Batch,
+            SeparatedChosenRecord separated => log.Recover(separated),
+            _ => null,
+        };
+        if (batch is not null && state.FindRestoreCommand(batch) is null
+            && gate.TryPassAtStart(slot, batch) && gate.Apply(slot, batch, subscriptions))
+        {
+            snapshots.CountSlot(batch, isRecovering: true);
+        }
     }
 
     /// <summary>Replaces the applied state with that of a snapshot.</summary>
@@ -153,7 +171,7 @@ internal sealed class BatchApplier(
             return false;
         }
 
-        node.Persist(new ChosenRecord(slot, batch));
+        log.Begin(slot, batch);
         batchStartedAt = node.Now;
         node.Context.WriteObserver?.OnApplying(slot, batch);
         return Run(slot, batch);
@@ -172,6 +190,7 @@ internal sealed class BatchApplier(
             return false;
         }
 
+        log.End(slot);
         snapshots.CountSlot(batch, isRecovering: false);
         watches.Notify();
         return true;

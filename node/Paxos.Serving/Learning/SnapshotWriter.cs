@@ -33,9 +33,6 @@ internal sealed class SnapshotWriter(ServingNode node, AppliedState state, Diver
     private Slot requestedSlot;
     private Slot deletedBefore;
 
-    /// <summary>The journal keeps the slots after this one, whatever the snapshots hold; null if nothing else needs them.</summary>
-    public Slot? KeepsLogAfter { get; set; }
-
     /// <summary>The newest durable snapshot; null if there is none.</summary>
     public SnapshotManifest? Durable { get; private set; }
 
@@ -280,7 +277,12 @@ internal sealed class SnapshotWriter(ServingNode node, AppliedState state, Diver
         };
     }
 
-    private void TrimLog(Slot slot) => node.Persist(new TrimRecord(Slot.Min(slot, KeepsLogAfter ?? slot)));
+    private void TrimLog(Slot slot)
+    {
+        var trimmedTo = Slot.Min(slot, values.Retention.KeepsLogAfter ?? slot);
+        values.Logged.TrimTo(trimmedTo);
+        node.Persist(new TrimRecord(trimmedTo));
+    }
 
     private void StartLocalSnapshot()
     {

@@ -67,7 +67,8 @@ public sealed class Learner : ServingNode
         clients = new ClientHandler(this, state, window, values, leader, restore, gate, () => MayServe);
         passTime = new PassTimeTimer(this, state, snapshots);
         version = new VersionRecorder(this);
-        applier = new BatchApplier(this, state, window, snapshots, restore, values, gate, clients.Subscriptions, clients.Watches);
+        var ownLog = new LearnerLog(this, state, values);
+        applier = new BatchApplier(this, state, window, snapshots, restore, values, gate, ownLog, clients.Subscriptions, clients.Watches);
         catchUp = new LogCatchUp(this, state, window, applier, snapshots, leader);
         var tally = new VoteTally(this, window);
         log = new LogHandler(state, window, tally, applier, catchUp, leader, clients);
@@ -133,6 +134,9 @@ public sealed class Learner : ServingNode
 
     /// <summary>Its value files and its cache.</summary>
     public ValueStatus Values => values.Status;
+
+    /// <summary>What its log refers to in its value files.</summary>
+    public LoggedValues LoggedValues => values.Logged;
 
     /// <summary>The last measurement of its free disk space; null if there is none, as for a store without value files.</summary>
     public DiskHeadroom? Headroom => values.Headroom;
@@ -240,7 +244,7 @@ public sealed class Learner : ServingNode
     }
 
     /// <summary>For the archive: retains the journal after <paramref name="slot"/>. Null ends the retention.</summary>
-    public void KeepLogAfter(Slot? slot) => snapshots.KeepsLogAfter = slot;
+    public void KeepLogAfter(Slot? slot) => values.Retention.KeepsLogAfter = slot;
 
     /// <summary>For the archive: takes a snapshot soon, unless the newest one covers the slot <paramref name="least"/>.</summary>
     public void RequestSnapshot(Slot least) => snapshots.Request(Slot.Min(least, AppliedTo));
@@ -266,15 +270,11 @@ public sealed class Learner : ServingNode
                 identity = recovered;
                 Configurations = recovered.FindConfigurations();
                 break;
-            case ChosenRecord chosen when chosen.Slot == AppliedTo.Next && state.FindRestoreCommand(chosen.Batch) is null:
-                if (gate.TryPassAtStart(chosen.Slot, chosen.Batch) && gate.Apply(chosen.Slot, chosen.Batch, clients.Subscriptions))
-                {
-                    snapshots.CountSlot(chosen.Batch, isRecovering: true);
-                }
-
+            case ChosenRecord or SeparatedChosenRecord or FaultyRecord or QuarantineRecord:
+                applier.Recover(record);
                 break;
-            case ChosenRecord or FaultyRecord or QuarantineRecord or TrimRecord:
-                // Slots after a damaged record or from a restore command on are fetched again. Those in a snapshot are applied already.
+            case TrimRecord trim:
+                values.Logged.TrimTo(trim.TrimmedTo);
                 break;
             case ClusterVersionRecord raised:
                 version.Recover(raised);

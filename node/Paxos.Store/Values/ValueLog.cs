@@ -31,6 +31,9 @@ public sealed class ValueLog
     /// <summary>The underlying files.</summary>
     public IValueFiles Files { get; }
 
+    /// <summary>Gets each value that a write to the store appends, in the memory that the write has it in, and its address.</summary>
+    public Action<ReadOnlyMemory<byte>, long>? OnAdded { get; set; }
+
     /// <summary>The bytes of all its files, including queued values.</summary>
     public long Bytes { get; private set; }
 
@@ -92,6 +95,9 @@ public sealed class ValueLog
 
     /// <summary>Continues at this file number or a higher one.</summary>
     public void SkipTo(long file) => End = Math.Max(End, ValuePlace.StartOf(file));
+
+    /// <summary>Continues in a later file, unless the log has passed this address already.</summary>
+    public void SkipPast(long address) => SkipTo(address < End ? 0 : ValuePlace.FileOf(address) + 1);
 
     /// <summary>The next value starts a new file.</summary>
     public void CloseFile() => SkipTo(ValuePlace.FileOf(End) + 1);

@@ -32,11 +32,12 @@ internal sealed class ValueCounters
     public long LiveBytesIn(long file) => liveBytesByFile.GetValueOrDefault(file);
 
     /// <summary>Counts a slot that was added to a memory page, and appends an unplaced value to the value log, if there is one.</summary>
-    public void Add(ValueSlots page, ref ValueSlot slot)
+    public void Add(ValueSlots page, ref ValueSlot slot, in StoredValue value)
     {
         if (slot.IsUnplaced && Placing is { } log)
         {
             slot.Address = log.Append(slot.Cached);
+            log.OnAdded?.Invoke(value.Read(), slot.Address);
         }
 
         // The reference bit of CLOCK eviction: the page's cached values survive the next round.

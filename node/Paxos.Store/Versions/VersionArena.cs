@@ -110,7 +110,7 @@ public sealed class VersionArena
         page.Add(key, version, scratch, cached?.Array);
         if (version.Value.IsLarge)
         {
-            Values.Add(page.Slots!, ref page.Slots![page.Slots.Count - 1]);
+            Values.Add(page.Slots!, ref page.Slots![page.Slots.Count - 1], version.Value);
         }
 
         return new VersionId(openPageNumber, page.Count - 1, version.IsTombstone);

@@ -14,6 +14,7 @@ public sealed class RecordCodecTests
         new PromiseRecord(Round(3)),
         new VoteRecord(Round(3), At(7), BatchOf("x"), At(6)),
         new ChosenRecord(At(7), Batch.Noop),
+        new SeparatedChosenRecord(At(8), Digest: 9, new byte[] { 3, 1, 2 }, [new(Offset: 1, Length: 300, Address: 1 << 28)]),
         new TrimRecord(At(5)),
         new KnownPositionsRecord([new JournalPosition(Disks[1], 8, 2, 300), new JournalPosition(Disks[2], 9, 5, 5)]),
         new DivergedRecord("learner2", Disks[1], "the hashes differ"),

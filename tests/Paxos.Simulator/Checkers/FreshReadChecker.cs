@@ -20,9 +20,9 @@ internal sealed class FreshReadChecker(Counters counters) : Checker
     /// <inheritdoc/>
     public override void RecordAsked(NodeId role, DurableRecord record)
     {
-        if (role.Role == Role.Learner && record is ChosenRecord chosen && chosen.Slot > applied)
+        if (role.Role == Role.Learner && RecordCodec.Summarise([record]).Slots is { Last: var slot } && slot > applied)
         {
-            applied = chosen.Slot;
+            applied = slot;
             counters.EarlySlots += applied > announced ? 1 : 0;
         }
     }

@@ -22,6 +22,11 @@ internal sealed class LearnerChecker(ChosenBatches log) : Checker
             throw Violation(
                 $"{role} logs {chosen.Batch} as chosen in slot {chosen.Slot}; it is {log.Find(chosen.Slot)?.ToString() ?? "open"}");
         }
+
+        if (record is SeparatedChosenRecord separated && log.Find(separated.Slot)?.Digest != separated.Digest)
+        {
+            throw Violation($"{role} logs #{separated.Digest:x16} as chosen in slot {separated.Slot}; it is {log.Find(separated.Slot)}");
+        }
     }
 
     /// <inheritdoc/>

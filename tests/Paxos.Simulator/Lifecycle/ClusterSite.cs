@@ -212,6 +212,7 @@ internal sealed class ClusterSite : Site
         {
             var blocks = process.DiskOf(Role.Learner).Blocks;
             folders.TryAdd(blocks, new LearnerDisk(process));
+            folders[blocks].Open();
             archiving.Add(new ArchivingNode(region, this, process, folders[blocks]));
         }
     }

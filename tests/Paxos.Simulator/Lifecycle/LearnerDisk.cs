@@ -1,6 +1,5 @@
 using Paxos.Backup.Writing;
 using Paxos.Consensus.Log;
-using Paxos.Consensus.Messages;
 using Paxos.Disk.Journals;
 using Paxos.Primitives;
 using Paxos.Serving.Roles;
@@ -12,20 +11,16 @@ namespace Paxos.Simulator.Lifecycle;
 internal sealed class LearnerDisk(SimulatedProcess process) : ILearnerDisk
 {
     private ReadOnlyMemory<byte> saved;
+    private LearnerLogReader? log;
 
     private Learner Learner => (Learner)process.NodeOf(Role.Learner)!;
 
-    private SimulatedDisk Disk => process.DiskOf(Role.Learner);
+    /// <summary>The process has started.</summary>
+    public void Open() => log = process.OpenLog();
 
-    public IReadOnlyList<Batch>? ReadLog(Slot first, int bytesMax)
-    {
-        var request = new JournalReadRequest(new SlotRange(first, first.Plus((ulong)Math.Min(bytesMax, 1_000))), bytesMax);
-        var votes = ((JournalReadResponse)new VoteReader(Disk.Index!, request).Read(Disk.Blocks)).Votes;
-        var batches = votes.TakeWhile((vote, index) => vote.Slot == first.Plus((ulong)index)).Select(vote => vote.Batch).ToList();
-        return batches.Count == 0 && MeasureFrom(first) > 0 ? null : batches;
-    }
+    public IReadOnlyList<Batch>? ReadLog(Slot first, int bytesMax) => log!.Read(first, bytesMax);
 
-    public long MeasureLogAfter(Slot slot) => MeasureFrom(slot.Next);
+    public long MeasureLogAfter(Slot slot) => log!.MeasureAfter(slot);
 
     // A node keeps the value files open while the learner deletes them. Here they are read at once.
     public IOpenSnapshot? OpenSnapshot(Slot slot)
@@ -61,8 +56,6 @@ internal sealed class LearnerDisk(SimulatedProcess process) : ILearnerDisk
         saved = record.ToArray();
         return true;
     }
-
-    private long MeasureFrom(Slot first) => Disk.Index!.Find(new SlotRange(first, new Slot(ulong.MaxValue))).Sum(it => (long)it.Bytes);
 
     private sealed record WholeSnapshot(SnapshotManifest Manifest, SnapshotChunk[] Chunks) : IOpenSnapshot
     {

@@ -1,5 +1,6 @@
 using Paxos.Consensus.Roles;
 using Paxos.Primitives;
+using Paxos.Primitives.Encoding;
 using Paxos.Simulator.Applications;
 using Paxos.Simulator.Features;
 
@@ -15,6 +16,12 @@ internal abstract class Simulation : ISeededRun
         Plan = adjust?.Invoke(drawn) ?? drawn;
         World = Plan.Build(random, scenario.Trace);
         World.Programs = scenario.IsMixed ? new(World, scenario.Has(Feature.TwoVersions)) : null;
+
+        // A learner's log refers to its value files only at the newest cluster version. A quarter of the seeds stay below it.
+        foreach (var process in World.Processes.Where(_ => !scenario.IsMixed && World.HasValueFiles && scenario.Seed % 4 != 0))
+        {
+            process.Version = $"{ClusterVersion.Newest}.0";
+        }
     }
 
     /// <summary>The cluster.</summary>

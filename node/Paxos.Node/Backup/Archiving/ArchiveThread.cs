@@ -2,6 +2,7 @@ using Paxos.Backup.Format;
 using Paxos.Backup.Storage;
 using Paxos.Backup.Writing;
 using Paxos.Consensus.Log;
+using Paxos.Disk.Journals;
 using Paxos.Node.Disk.Linux;
 using Paxos.Node.EventLoop;
 using Paxos.Node.Settings;
@@ -47,7 +48,8 @@ internal sealed partial class ArchiveThread(
             return;
         }
 
-        disk = new LearnerDisk(learner, storage.Files.Path, storage.Index, archive.BacklogBytes, time);
+        var log = new LearnerLogReader(learner, storage.SharedFiles, storage.Index, storage.Values!.Folder);
+        disk = new LearnerDisk(learner, storage.Files.Path, log, archive.BacklogBytes, time);
         var random = new Prng((ulong)Random.Shared.NextInt64());
         var restore = options.RestoreFrom?.Access.Location == archive.Access.Location ? options.RestoreFrom : null;
         var host = new ArchiverHost(disk, archive.Access.Location.ToString(), Open, time, random, Warn)

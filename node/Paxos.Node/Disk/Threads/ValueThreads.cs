@@ -20,6 +20,9 @@ internal sealed class ValueThreads(ValueFolder folder, Action<Message> report, A
     private readonly WorkerPool writes = new("value writes", 1);
     private volatile bool isStopping;
 
+    /// <summary>The files, which any thread may read.</summary>
+    public ValueFolder Folder => folder;
+
     /// <summary>Takes a request of the learner; never waits for the disk.</summary>
     public void Enqueue(ValueWork work)
     {

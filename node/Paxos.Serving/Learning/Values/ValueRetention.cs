@@ -1,3 +1,4 @@
+using Paxos.Consensus.Log;
 using Paxos.Serving.Messages;
 using Paxos.Serving.Snapshots;
 using Paxos.Store.Values;
@@ -5,15 +6,15 @@ using Paxos.Store.Values;
 namespace Paxos.Serving.Learning.Values;
 
 /// <summary>
-/// Deletes a value file (a file of large values) once nothing references it: not the store, a snapshot on this disk, or an open view, which
-/// is a point-in-time read (rule W2 in protocol.md).
+/// Deletes a value file (a file of large values) once nothing references it: not the store, a snapshot on this disk, the log, or an open
+/// view, which is a point-in-time read (rule W2 in protocol.md).
 /// </summary>
 /// <remarks>
 /// Views do not list their files. Instead, each view, and each pin that another reader holds on the files, records the generation in which
 /// it was opened; the generation is a counter that every <c>DeleteUnused</c> call raises. A file that the store no longer uses is kept
 /// until all views and pins of that generation or an earlier one are closed.
 /// </remarks>
-internal sealed class ValueRetention(ServingNode node, ValueLog log)
+internal sealed class ValueRetention(ServingNode node, ValueLog log, LoggedValues logged)
 {
     // The files of each snapshot that is or may soon be on this disk, oldest first.
     private readonly List<(ulong Attempt, IReadOnlySet<long> Files)> snapshots = [];
@@ -24,7 +25,10 @@ internal sealed class ValueRetention(ServingNode node, ValueLog log)
     // The attempt number of the newest durable snapshot; 0 for the one found at startup.
     private ulong durableAttempt;
 
-    /// <summary>The bytes of the files that only snapshots need.</summary>
+    /// <summary>The log keeps the slots after this one, whatever the snapshots hold; null if nothing else needs them.</summary>
+    public Slot? KeepsLogAfter { get; set; }
+
+    /// <summary>The bytes of the files that only snapshots and the log after them need, and that newer snapshots release.</summary>
     public long SnapshotBytes { get; private set; }
 
     /// <summary>The bytes of the files that only views need.</summary>
@@ -77,9 +81,10 @@ internal sealed class ValueRetention(ServingNode node, ValueLog log)
             }
 
             unusedSince.TryAdd(file, log.Generation);
-            if (snapshots.Exists(snapshot => snapshot.Files.Contains(file)))
+            var lastSlot = logged.FindLastSlot(file);
+            if (lastSlot > Slot.None || snapshots.Exists(snapshot => snapshot.Files.Contains(file)))
             {
-                SnapshotBytes += bytes;
+                SnapshotBytes += lastSlot > KeepsLogAfter ? 0 : bytes;
             }
             else if (unusedSince[file] >= oldestView)
             {

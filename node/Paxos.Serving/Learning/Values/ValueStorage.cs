@@ -36,12 +36,14 @@ internal sealed class ValueStorage
         Repair = new ValueRepair(node, state, Writer);
         Prefetcher = new ValuePrefetcher(node, state, Reads, Repair);
         Collector = new ValueGarbageCollector(node, state, Writer, Reads);
-        Retention = new ValueRetention(node, Log);
+        Retention = new ValueRetention(node, Log, Logged);
         sender = new ValueSender(node, state, Reads);
         scrubber = new ValueScrubber(node, state, Reads);
     }
 
     public ValueLog Log { get; }
+
+    public LoggedValues Logged { get; } = new();
 
     public ValueWriter Writer { get; }
 
@@ -146,6 +148,12 @@ internal sealed class ValueStorage
         if (!isMeasuring && node.Now.HasReached(nextCleanupAt))
         {
             nextCleanupAt = node.Now.Plus(2L * node.Options.ResendMilliseconds);
+            if (Space.IsExhausted || Writer.HasFailed)
+            {
+                // The log can be fetched again. After a start it holds a second copy of its values, which may be what fills the disk.
+                Logged.ReleaseFiles();
+            }
+
             Retention.DeleteUnused(store.Values.ListFiles(), oldestView);
             var viewBytesMax = Space.IsFull ? 0 : (IsDiskShort ? 0 : store.Values.Bytes) + (4L * node.Options.Values.FileBytes);
             DoViewsPinTooMuch = Retention.ViewBytes > viewBytesMax;
@@ -162,6 +170,7 @@ internal sealed class ValueStorage
 
     public void Flush(bool isTick)
     {
+        Logged.WrittenTo = Log.WrittenTo;
         if (!store.Values.IsPlacing)
         {
             return;
