@@ -1,4 +1,5 @@
 using System.Text;
+using System.Text.Json.Nodes;
 using CsCheck;
 using Google.Protobuf;
 using Paxos.Api.Backups;
@@ -127,6 +128,17 @@ public sealed class RoundTripTests
         Gen.OneOf(ProtoMessages.Requests.Select(type => ProtoMessages.Of(type)).ToArray()),
         count: 1_500,
         sent => Assert.Equal(sent, JsonMessages.Parse(new(Encoding.UTF8.GetBytes(JsonMessages.Format(sent))), sent.Descriptor)));
+
+    [Fact]
+    public void Every_response_has_the_json_of_protobufs_formatter_without_its_spaces_and_escapes() => Seeded.ForAll(
+        Gen.OneOf(ProtoMessages.Responses.Select(type => ProtoMessages.Of(type, depth: 2)).ToArray()),
+        count: 3_000,
+        message =>
+        {
+            var formatter = new JsonFormatter(JsonFormatter.Settings.Default.WithPreserveProtoFieldNames(true));
+
+            Assert.Equal(JsonMessages.Format(JsonNode.Parse(formatter.Format(message))!), JsonMessages.Format(message));
+        });
 
     [Fact]
     public void A_bare_number_in_json_is_not_rounded() => Seeded.ForAll(Gen.Long, count: 500, id =>

@@ -21,18 +21,22 @@ internal static class JsonMessages
     // As in etcd, fields that only newer versions know are ignored.
     private static readonly JsonParser Parser = new(JsonParser.Settings.Default.WithIgnoreUnknownFields(true));
 
-    private static readonly JsonFormatter Formatter = new(JsonFormatter.Settings.Default.WithPreserveProtoFieldNames(true));
-
     // Above the JSON depth of any message that the protobuf parser accepts; arrays add a level too.
     private const int DepthMax = 256;
 
     // Scripts grep etcd's responses, so the output matches etcd's: no spaces, and no \u escapes for "+" and quotes.
     private static readonly JsonWriterOptions CompactOutput = new() { Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping };
 
-    public static string Format(IMessage message) =>
-        Format(JsonNode.Parse(Formatter.Format(message), documentOptions: new() { MaxDepth = DepthMax })!);
+    public static string Format(IMessage message) => Write(writer => writer.WriteMessage(message));
 
     public static string Format(JsonNode json) => Write(writer => json.WriteTo(writer));
+
+    public static ReadOnlyMemory<byte> ToUtf8(IMessage message) => WriteUtf8(writer => writer.WriteMessage(message));
+
+    public static Utf8JsonWriter CreateWriter(IBufferWriter<byte> target) => new(target, CompactOutput);
+
+    /// <summary>Returns the text that <paramref name="write"/> writes.</summary>
+    public static string Write(Action<Utf8JsonWriter> write) => Encoding.UTF8.GetString(WriteUtf8(write).Span);
 
     /// <summary>Parses a message; an empty text is a message without fields.</summary>
     /// <exception cref="RpcException">The text is not valid JSON for this message type.</exception>
@@ -128,15 +132,15 @@ internal static class JsonMessages
         }
     }
 
-    private static string Write(Action<Utf8JsonWriter> write)
+    private static ReadOnlyMemory<byte> WriteUtf8(Action<Utf8JsonWriter> write)
     {
         var bytes = new ArrayBufferWriter<byte>();
-        using (var writer = new Utf8JsonWriter(bytes, CompactOutput))
+        using (var writer = CreateWriter(bytes))
         {
             write(writer);
         }
 
-        return Encoding.UTF8.GetString(bytes.WrittenSpan);
+        return bytes.WrittenMemory;
     }
 
     private static RpcException Malformed(string typeName, string error) =>

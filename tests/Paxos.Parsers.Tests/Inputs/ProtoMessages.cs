@@ -6,7 +6,7 @@ using Paxos.Node.Protos.Etcd;
 
 namespace Paxos.Parsers.Tests.Inputs;
 
-/// <summary>Requests of etcd's API.</summary>
+/// <summary>Messages of the API.</summary>
 internal static class ProtoMessages
 {
     private const int DepthMax = 5;
@@ -16,6 +16,9 @@ internal static class ProtoMessages
     // Beside any numbers, those that mean something to a small store.
     private static readonly Gen<long> Longs = Gen.OneOf(Gen.Long[-1, 3], Gen.Long, Gen.OneOf(long.MinValue, long.MaxValue));
 
+    private static readonly Gen<double> Fractions =
+        Gen.OneOf(Gen.Double, Gen.Double[-2, 2], Gen.OneOf(0, 1e30, double.NaN, double.PositiveInfinity, double.NegativeInfinity));
+
     private static readonly Gen<string> Texts =
         Gen.OneOf("a", "é", "\"", "\\", "\n", "\0", "<", "\u2028", "\U0001F600").Array[0, 6].Select(parts => string.Concat(parts));
 
@@ -24,6 +27,15 @@ internal static class ProtoMessages
     [
         .. new[] { RpcReflection.Descriptor, LockReflection.Descriptor, ElectionReflection.Descriptor }
             .SelectMany(file => file.Services).SelectMany(service => service.Methods).Select(method => method.InputType).Distinct(),
+    ];
+
+    /// <summary>The type of every response of etcd's API, and of the messages that the web page reads.</summary>
+    public static IReadOnlyList<MessageDescriptor> Responses { get; } =
+    [
+        .. new[] { RpcReflection.Descriptor, LockReflection.Descriptor, ElectionReflection.Descriptor }
+            .SelectMany(file => file.Services).SelectMany(service => service.Methods).Select(method => method.OutputType).Distinct(),
+        .. Paxos.Node.Protos.ActivityReflection.Descriptor.MessageTypes,
+        .. Paxos.Node.Protos.UsageReflection.Descriptor.MessageTypes,
     ];
 
     /// <summary>Requests that an empty store serves without an error.</summary>
@@ -77,6 +89,11 @@ internal static class ProtoMessages
         FieldType.Bool => Gen.Bool.Select(value => (object)value),
         FieldType.Int64 => Longs.Select(value => (object)value),
         FieldType.UInt64 => Longs.Select(value => (object)unchecked((ulong)value)),
+        FieldType.Int32 => Gen.OneOf(Gen.Int[-1, 3], Gen.Int).Select(value => (object)value),
+        FieldType.UInt32 => Gen.OneOf(Gen.UInt[0, 3], Gen.UInt).Select(value => (object)value),
+        FieldType.Fixed64 => Gen.ULong.Select(value => (object)value),
+        FieldType.Float => Fractions.Select(value => (object)(float)value),
+        FieldType.Double => Fractions.Select(value => (object)value),
         FieldType.String => Texts.Select(value => (object)value),
         FieldType.Bytes => Gen.Byte.Array[0, 6].Select(value => (object)ByteString.CopyFrom(value)),
 

@@ -108,9 +108,10 @@ internal sealed class JsonGateway(IEndpointRouteBuilder routes, ServiceDescripto
             // Null means that the service has already streamed a large response itself.
             if (await handler!((TRequest)await ReadAsync(http, type), context) is IMessage response)
             {
-                var json = JsonMessages.Format(response);
+                var json = JsonMessages.ToUtf8(response);
                 using var sending = CallTrace.Of(http)?.Measure(CallWait.Send);
-                await http.Response.WriteAsync(json, http.RequestAborted);
+                await http.Response.StartAsync(http.RequestAborted);
+                await http.Response.BodyWriter.WriteAsync(json, http.RequestAborted);
             }
         });
 

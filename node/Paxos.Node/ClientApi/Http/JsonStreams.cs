@@ -1,5 +1,5 @@
+using System.Buffers;
 using System.IO.Pipelines;
-using System.Text;
 using Google.Protobuf;
 using Google.Protobuf.Reflection;
 using Grpc.Core;
@@ -66,7 +66,9 @@ internal sealed class JsonStreamWriter<TMessage>(HttpResponse response) : IServe
 
     public async Task WriteAsync(TMessage message, CancellationToken cancellationToken)
     {
-        Encoding.UTF8.GetBytes($$"""{"result":{{JsonMessages.Format((IMessage)message)}}}{{'\n'}}""", response.BodyWriter);
+        response.BodyWriter.Write("{\"result\":"u8);
+        response.BodyWriter.Write(JsonMessages.ToUtf8((IMessage)message).Span);
+        response.BodyWriter.Write("}\n"u8);
         await response.BodyWriter.FlushAsync(cancellationToken);
     }
 }

@@ -2,6 +2,7 @@ using Google.Protobuf;
 using Paxos.Api.Backups;
 using Paxos.Backup.Etcd;
 using Paxos.Node.ClientApi.Etcd.Responses;
+using Paxos.Node.Protos;
 using Paxos.Store;
 using Event = Paxos.Node.Protos.Etcd.Event;
 
@@ -16,6 +17,8 @@ internal sealed class BackupKeys(long revision, StreamedResponse stream)
 {
     // Entries are kept in fixed-size blocks, because a single list would need three times the memory while it grows.
     private const int BlockLength = 4_096;
+
+    private static readonly MessageParser<KeyValueNumbers> NumbersParser = KeyValueNumbers.Parser.WithDiscardUnknownFields(true);
 
     private readonly List<Entry[]> entryBlocks = [];
     private readonly HashSet<long> leases = [];
@@ -78,7 +81,7 @@ internal sealed class BackupKeys(long revision, StreamedResponse stream)
 
     private void Add(ReadOnlyMemory<byte> encoded)
     {
-        var pair = Protos.Etcd.KeyValue.Parser.ParseFrom(encoded.Span);
+        var pair = NumbersParser.ParseFrom(encoded.Span);
         if (count % BlockLength == 0)
         {
             entryBlocks.Add(new Entry[BlockLength]);

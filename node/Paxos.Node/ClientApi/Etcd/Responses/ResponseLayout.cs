@@ -20,8 +20,11 @@ internal sealed record ResponseLayout(IReadOnlyList<ReadOnlyMemory<byte>> Pieces
     /// <summary>The placeholder: a random key, so that it cannot collide with stored data.</summary>
     public static KeyValue Marker { get; } = new(RandomNumberGenerator.GetBytes(24), default, 0, 0, 0);
 
-    public static ResponseLayout ForJson(IMessage response, EntryFormat entries) =>
-        new([.. JsonMessages.Format(response).Split(entries.ToJson(entries.Marker.Memory)).Select(text => Encoding.UTF8.GetBytes(text))]);
+    public static ResponseLayout ForJson(IMessage response, EntryFormat entries)
+    {
+        var marker = JsonMessages.Write(writer => entries.WriteJson(writer, entries.Marker.Memory));
+        return new([.. JsonMessages.Format(response).Split(marker).Select(text => Encoding.UTF8.GetBytes(text))]);
+    }
 
     /// <param name="lengths">For each marker, the encoded length of the entries that will replace it.</param>
     public static ResponseLayout ForProtobuf(IMessage response, EntryFormat entries, IEnumerable<long> lengths)

@@ -1,5 +1,5 @@
+using System.Buffers;
 using System.IO.Pipelines;
-using System.Text;
 using Google.Protobuf;
 using Grpc.Core;
 using Paxos.Node.Network;
@@ -18,7 +18,7 @@ internal sealed class ResponseWriter(ServerCallContext context, SlowCallers slow
     // The protobuf tag of field 1, length-delimited.
     private const byte RangeResponseTag = 0x0A;
 
-    // Formatting so many bytes as JSON takes about a millisecond, and an entry takes as long as a kibibyte beside its own.
+    // Formatting so many bytes as JSON takes less than a millisecond, and an entry takes as long as a kibibyte beside its own.
     private const int JsonTurnBytes = 64 << 10;
     private const int JsonEntryCostBytes = 1 << 10;
 
@@ -120,9 +120,11 @@ internal sealed class ResponseWriter(ServerCallContext context, SlowCallers slow
         await FlushAsync();
     }
 
-    private static async IAsyncEnumerable<byte[]> ReadJsonAsync(StreamedResponse stream, long length, EntryFormat format)
+    // Each text is valid until the next one is read.
+    private static async IAsyncEnumerable<ReadOnlyMemory<byte>> ReadJsonAsync(StreamedResponse stream, long length, EntryFormat format)
     {
-        var separator = string.Empty;
+        var text = new ArrayBufferWriter<byte>();
+        using var writer = JsonMessages.CreateWriter(text);
         var formattedBytes = 0;
         await foreach (var entry in stream.ReadEntriesAsync(length))
         {
@@ -134,8 +136,12 @@ internal sealed class ResponseWriter(ServerCallContext context, SlowCallers slow
                 await Task.Yield();
             }
 
-            yield return Encoding.UTF8.GetBytes(separator + format.ToJson(entry));
-            separator = ",";
+            format.WriteJson(writer, entry);
+            writer.Flush();
+            yield return text.WrittenMemory;
+            writer.Reset();
+            text.ResetWrittenCount();
+            text.Write(","u8);
         }
     }
 

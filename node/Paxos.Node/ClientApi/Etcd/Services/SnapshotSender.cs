@@ -46,7 +46,9 @@ internal sealed class SnapshotSender(
     {
         await foreach (var (part, remaining) in BackupFile.EncodeAsync(file, head))
         {
-            await write(new() { Blob = ByteString.CopyFrom(part.Span), RemainingBytes = (ulong)remaining, Version = EtcdVersion.Storage });
+            // The message is encoded before the write ends, so it needs no copy of the part.
+            var blob = UnsafeByteOperations.UnsafeWrap(part);
+            await write(new() { Blob = blob, RemainingBytes = (ulong)remaining, Version = EtcdVersion.Storage });
         }
     }
 
@@ -73,13 +75,17 @@ internal sealed class SnapshotSender(
     private async Task<BoltWriter> LayOutAsync(long revision, StreamedResponse stream, CancellationToken cancellationToken)
     {
         // The leases are read after the revision is fixed: if a key's lease is not among them, it has expired since.
-        var leases = await ReadLeasesAsync(cancellationToken);
+        var leases = ReadLeasesAsync(cancellationToken);
 
         // Users are also read afterwards, so keys written after authentication was enabled are never saved without the users.
-        var access = await ReadUsersAndRolesAsync(cancellationToken);
-        var quotas = await store.ReadQuotasAsync(credentials, cancellationToken);
+        var access = ReadUsersAndRolesAsync(cancellationToken);
+        var quotas = store.ReadQuotasAsync(credentials, cancellationToken);
+
+        // Together they share a read index.
+        await Task.WhenAll(leases, access, quotas);
         var keys = new BackupKeys(revision, stream);
-        return BackupFile.LayOut(revision, await keys.ScanAsync(), keys.Leases, leases, access, [.. quotas.Select(use => use.Quota)]);
+        return BackupFile.LayOut(
+            revision, await keys.ScanAsync(), keys.Leases, await leases, await access, [.. (await quotas).Select(use => use.Quota)]);
     }
 
     // The revision may be compacted before its view is open. Nothing has been sent yet, so a newer revision can be used instead.
