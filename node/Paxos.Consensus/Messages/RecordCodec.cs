@@ -48,8 +48,7 @@ public static class RecordCodec
             RecordKind.Promise => new PromiseRecord(reader.FixedBallot()),
             RecordKind.Vote => ReadVote(ref reader),
             RecordKind.Chosen => new ChosenRecord(reader.Slot(), reader.Batch()),
-            RecordKind.SeparatedChosen =>
-                new SeparatedChosenRecord(reader.Slot(), reader.Fixed64(), reader.Bytes(), reader.List(ReadReference)),
+            RecordKind.SeparatedChosen => ReadSeparatedChosen(ref reader),
             RecordKind.Trim => new TrimRecord(reader.Slot()),
             RecordKind.Diverged => new DivergedRecord(reader.Text(), reader.Disk(), reader.Text()),
             RecordKind.KnownPositions => new KnownPositionsRecord(reader.Positions()),
@@ -100,6 +99,16 @@ public static class RecordCodec
         var slot = reader.Slot();
         var chosenTo = reader.Slot();
         return new VoteRecord(ballot, slot, reader.Batch(), chosenTo);
+    }
+
+    private static SeparatedChosenRecord ReadSeparatedChosen(ref ByteReader reader)
+    {
+        var record = new SeparatedChosenRecord(reader.Slot(), reader.Fixed64(), reader.Bytes(), reader.List(ReadReference));
+        var batchBytes = record.Rest.Length + record.Values.Sum(value => (long)value.Length);
+        var fits = record.Values.Count > 0 && batchBytes <= int.MaxValue
+            && record.Values.All(value => value is { Offset: > 0, Length: > 0 } && value.Length <= batchBytes - value.Offset)
+            && record.Values.Zip(record.Values.Skip(1)).All(pair => pair.First.End <= pair.Second.Offset);
+        return fits ? record : throw new EncodingException($"The record of slot {record.Slot} must name parts of its batch, in order.");
     }
 
     private static ByteWriter WriteReference(ByteWriter writer, ValueReference value) =>

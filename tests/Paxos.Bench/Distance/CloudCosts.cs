@@ -29,7 +29,7 @@ internal sealed class CloudCosts(BenchArguments arguments, GoClient client, Text
             var hasGoals = name == "combined";
             await progress.WriteLineAsync($"Disk writes and leases of {name}.");
             var bytes = await MeasureBytesAsync(name);
-            figures.Add(new($"{name}: bytes written to a member's disk for each byte put", bytes, "", AtMost: hasGoals ? 3.2 : null));
+            figures.Add(new($"{name}: bytes written to a member's disk for each byte put", bytes, "", AtMost: hasGoals ? 2.2 : null));
 
             // etcd loses every lease on this test bed for an unknown reason, so its count would be no fair comparison.
             if (name == "etcd")

@@ -14,7 +14,7 @@ public sealed class RecordCodecTests
         new PromiseRecord(Round(3)),
         new VoteRecord(Round(3), At(7), BatchOf("x"), At(6)),
         new ChosenRecord(At(7), Batch.Noop),
-        new SeparatedChosenRecord(At(8), Digest: 9, new byte[] { 3, 1, 2 }, [new(Offset: 1, Length: 300, Address: 1 << 28)]),
+        new SeparatedChosenRecord(At(7), Digest: 9, new byte[] { 3, 1, 2 }, [new(Offset: 1, Length: 300, Address: 1 << 28)]),
         new TrimRecord(At(5)),
         new KnownPositionsRecord([new JournalPosition(Disks[1], 8, 2, 300), new JournalPosition(Disks[2], 9, 5, 5)]),
         new DivergedRecord("learner2", Disks[1], "the hashes differ"),
@@ -54,6 +54,21 @@ public sealed class RecordCodecTests
                 Assert.Throws<EncodingException>(() => RecordCodec.Decode(bytes.AsMemory(0, length)));
             }
         }
+    }
+
+    [Theory]
+    [InlineData]
+    [InlineData(0, 300)]
+    [InlineData(4, 300)]
+    [InlineData(1, -300)]
+    [InlineData(1, int.MaxValue)]
+    [InlineData(1, 300, 300, 300)]
+    public void A_record_whose_values_are_no_parts_of_its_batch_is_rejected(params int[] offsetsAndLengths)
+    {
+        var values = offsetsAndLengths.Chunk(2).Select(pair => new ValueReference(pair[0], pair[1], Address: 1 << 28));
+        var bytes = RecordCodec.Encode(new SeparatedChosenRecord(At(7), Digest: 9, new byte[] { 3, 1, 2 }, [.. values]));
+
+        Assert.Throws<EncodingException>(() => RecordCodec.Decode(bytes));
     }
 
     [Fact]

@@ -39,7 +39,10 @@ internal sealed class ValueThreads(ValueFolder folder, Action<Message> report, A
         }
     }
 
-    /// <summary>Stops after the work in flight. Dropping queued writes is safe, because no snapshot refers to their values yet.</summary>
+    /// <summary>
+    /// Stops after the work in flight. Dropping queued writes is safe: no snapshot refers to their values yet, and the next start fetches
+    /// their batches again.
+    /// </summary>
     public void Dispose()
     {
         isStopping = true;
