@@ -34,7 +34,8 @@ internal sealed class Paired(BenchArguments arguments, TextWriter progress)
         var runs = arguments.Runs.ToDictionary(run => run, run => names.Select(name => new PairedResult($"{run}", name, [], [])).ToArray());
         for (var round = 1; round <= arguments.Rounds; round++)
         {
-            await SystemStart.WithAllAsync(names, arguments, async systems =>
+            // Of two equal builds, the one that starts and is filled first is about 2% slower.
+            await SystemStart.WithAllAsync([.. Sampling.InTurn(names, round - 1)], arguments, async systems =>
             {
                 foreach (var system in systems)
                 {
@@ -66,8 +67,9 @@ internal sealed class Paired(BenchArguments arguments, TextWriter progress)
         var rates = new double[systems.Count];
         for (var turn = 0; turn < Turns; turn++)
         {
-            foreach (var (index, system) in turn % 2 == 0 ? systems.Index() : systems.Index().Reverse())
+            foreach (var system in turn % 2 == 0 ? systems : systems.Reverse())
             {
+                var index = Array.FindIndex(results, result => result.System == system.Name);
                 var all = system.Endpoints;
                 var first = turn % system.Endpoints.Count;
                 var keys = new BenchKeys(Load.Keys, BenchKeys.Folder);
