@@ -27,6 +27,9 @@ public sealed class SlotMap<T>
         return index < 0 ? null : values[index];
     }
 
+    /// <summary>An entry by its place in the order of the slots.</summary>
+    public (Slot Slot, T Value) At(int index) => (slots[index], values[index]);
+
     /// <summary>Adds or replaces the value at <paramref name="slot"/>.</summary>
     public void Set(Slot slot, T value)
     {

@@ -180,7 +180,16 @@ public sealed class Proposer : AdoptingNode
     /// <summary>Queues commands for a slot, and rejects those that do not fit.</summary>
     internal void Enqueue(CommandQueue queue, NodeId from, Submit submit)
     {
-        if (submit.Commands.Where(command => !queue.TryAdd(from, command)).ToArray() is { Length: > 0 } rejected)
+        List<Command>? rejected = null;
+        for (var index = 0; index < submit.Commands.Count; index++)
+        {
+            if (!queue.TryAdd(from, submit.Commands[index]))
+            {
+                (rejected ??= []).Add(submit.Commands[index]);
+            }
+        }
+
+        if (rejected is not null)
         {
             Reject(from, rejected, RejectionReason.Overloaded);
         }

@@ -61,10 +61,13 @@ internal sealed class UntypedMethods : ServiceBinderBase
 
     private sealed class TypedReader<TRequest>(IAsyncStreamReader<object> requests, string method) : IAsyncStreamReader<TRequest>
     {
+        // A link refuses wrong framing by itself, which saves a task for each frame between nodes.
+        private readonly bool isLink = typeof(TRequest) == typeof(Protos.Frame);
+
         public TRequest Current => (TRequest)requests.Current;
 
         public Task<bool> MoveNext(CancellationToken cancellationToken) =>
-            requests.MoveNext(cancellationToken) is var next && next.IsCompletedSuccessfully ? next : AwaitAsync(next);
+            requests.MoveNext(cancellationToken) is var next && (isLink || next.IsCompletedSuccessfully) ? next : AwaitAsync(next);
 
         private async Task<bool> AwaitAsync(Task<bool> next)
         {

@@ -22,7 +22,7 @@ internal sealed class LearnWindow(int slotsMax, long bytesMax = long.MaxValue)
 
     // Every watermark of this leadership within the window, with the hash that the batches held must agree with. A learner that waited for
     // the newest one alone would wait forever if messages were lost as fast as slots are chosen.
-    private readonly SortedDictionary<Slot, ChainHash> watermarks = [];
+    private readonly SortedList<Slot, ChainHash> watermarks = [];
 
     /// <summary>The size of the batches held.</summary>
     public long Bytes { get; private set; }
@@ -158,15 +158,15 @@ internal sealed class LearnWindow(int slotsMax, long bytesMax = long.MaxValue)
 
     public void RemoveTo(Slot appliedTo)
     {
-        if (held.Count > 0 && held.Lowest <= appliedTo)
+        for (var index = 0; index < held.Count && held.At(index) is var (slot, batch) && slot <= appliedTo; index++)
         {
-            Bytes -= held.From(Slot.First).TakeWhile(entry => entry.Slot <= appliedTo).Sum(entry => (long)entry.Value.Batch.Bytes.Length);
-            held.RemoveTo(appliedTo);
+            Bytes -= batch.Batch.Bytes.Length;
         }
 
-        while (watermarks.Count > 0 && watermarks.First().Key <= appliedTo)
+        held.RemoveTo(appliedTo);
+        while (watermarks.Count > 0 && watermarks.GetKeyAtIndex(0) <= appliedTo)
         {
-            watermarks.Remove(watermarks.First().Key);
+            watermarks.RemoveAt(0);
         }
     }
 

@@ -26,7 +26,7 @@ internal sealed class MemberTable(Peer self, SortedSet<string> seeds)
     public Peer[] Suspects { get; private set; } = [];
 
     /// <summary>The member with this name, or null.</summary>
-    public Peer? Find(string name) => peers.GetValueOrDefault(name);
+    public Peer? Find(string name) => peers.TryGetValue(name, out var peer) ? peer : null;
 
     /// <summary>Milliseconds to a member and back; 0 for one that is unknown.</summary>
     public long RoundTripTo(string name) => Find(name)?.RoundTrip.Milliseconds ?? 0;

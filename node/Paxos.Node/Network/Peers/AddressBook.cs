@@ -92,7 +92,7 @@ internal sealed class AddressBook
     public IReadOnlyList<string> FindLearnt(string name) => entries.TryGetValue(name, out var entry) ? Distinct(entry.Learnt) : [];
 
     /// <summary>A member's address in the member API; null if it has none, or has since moved on by its settings.</summary>
-    public string? FindAssigned(string name) => entries.GetValueOrDefault(name)?.Assigned;
+    public string? FindAssigned(string name) => entries.TryGetValue(name, out var entry) ? entry.Assigned : null;
 
     public bool IsLinked(string name) => entries.GetValueOrDefault(name)?.IsLinked == true;
 

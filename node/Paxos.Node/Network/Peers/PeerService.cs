@@ -56,7 +56,7 @@ internal sealed partial class PeerService(
             while (await requestStream.MoveNext(cancellation.Token))
             {
                 var frame = requestStream.Current;
-                WireMapping.CheckHead(frame);
+                WireMapping.CheckHead(frame, lastFrame);
                 senderCheck?.Check(frame);
                 if (frame.WantsReceipt)
                 {
@@ -89,6 +89,11 @@ internal sealed partial class PeerService(
             // The bytes are no frame.
             ForgetSender(lastFrame);
             throw;
+        }
+        catch (Exception failure) when (UnreadableRequests.IsFraming(failure))
+        {
+            ForgetSender(lastFrame);
+            throw UnreadableRequests.Refuse(nameof(PacedFrames), failure.Message);
         }
         catch (Exception failure) when (failure is IOException or OperationCanceledException)
         {

@@ -24,16 +24,20 @@ internal sealed class SenderRegistry(TimeProvider timeProvider)
     public string? Observe(string name, string address)
     {
         var now = timeProvider.GetTimestamp();
-        if (senders.TryGetValue(name, out var known)
-            && !string.Equals(known.Address, address, StringComparison.Ordinal)
-            && timeProvider.GetElapsedTime(known.LastContactAt, now) < SilenceTimeout)
+        if (senders.TryGetValue(name, out var known) && string.Equals(known.Address, address, StringComparison.Ordinal))
+        {
+            known.LastContactAt = now;
+            return null;
+        }
+
+        if (known is not null && timeProvider.GetElapsedTime(known.LastContactAt, now) < SilenceTimeout)
         {
             return known.Address;
         }
 
         if (known is not null || senders.Count < NamesMax)
         {
-            senders[name] = new Sender(address, now);
+            senders[name] = new Sender(address) { LastContactAt = now };
         }
 
         return null;
@@ -48,5 +52,10 @@ internal sealed class SenderRegistry(TimeProvider timeProvider)
         }
     }
 
-    private sealed record Sender(string Address, long LastContactAt);
+    private sealed class Sender(string address)
+    {
+        public string Address => address;
+
+        public long LastContactAt { get => Volatile.Read(ref field); set => Volatile.Write(ref field, value); }
+    }
 }

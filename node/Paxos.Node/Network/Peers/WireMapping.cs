@@ -53,7 +53,8 @@ internal static class WireMapping
 
     /// <summary>Checks the fields of a frame that belong to no message.</summary>
     /// <exception cref="FrameException">A rule is broken.</exception>
-    public static void CheckHead(Frame frame)
+    /// <param name="checkedFrame">An earlier frame of the stream. Its names are nearly always the same, and need no second check.</param>
+    public static void CheckHead(Frame frame, Frame? checkedFrame = null)
     {
         if (frame.Version is not (MessageCodec.Version or MessageCodec.ReconfiguredVersion))
         {
@@ -62,13 +63,13 @@ internal static class WireMapping
                 $"A frame's version must be {MessageCodec.Version} or {MessageCodec.ReconfiguredVersion}. It is {frame.Version}.");
         }
 
-        if (!SettingRule.Name.IsValid(frame.Sender))
+        if (frame.Sender != checkedFrame?.Sender && !SettingRule.Name.IsValid(frame.Sender))
         {
             throw Malformed($"A frame's sender must be {SettingRule.Name.Requirement}. "
                 + $"The invalid name has {frame.Sender.Length} characters.");
         }
 
-        if (!NamedEndpoint.IsAddress(frame.SenderAddress))
+        if (frame.SenderAddress != checkedFrame?.SenderAddress && !NamedEndpoint.IsAddress(frame.SenderAddress))
         {
             throw Malformed("A frame's sender address must be host:port. "
                 + $"The invalid address has {frame.SenderAddress.Length} characters.");

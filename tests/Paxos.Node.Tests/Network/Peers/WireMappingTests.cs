@@ -14,6 +14,18 @@ public sealed class WireMappingTests
     private static readonly Envelope Sample = new(
         new NodeId("p1", Role.Proposer), new NodeId("a1", Role.Acceptor), 7, 3, new Confirm(new Ballot(3, 2, 9), 5, new Slot(4)));
 
+    [Theory]
+    [InlineData("No Name", "host:1")]
+    [InlineData("node1", "no address")]
+    public void A_name_that_changes_within_a_stream_is_checked_again(string sender, string address)
+    {
+        var first = new Frame { Version = MessageCodec.Version, Sender = "node1", SenderAddress = "host:1" };
+        var next = new Frame(first) { Sender = sender, SenderAddress = address };
+
+        WireMapping.CheckHead(first.Clone(), first);
+        Assert.Throws<FrameException>(() => WireMapping.CheckHead(next, first));
+    }
+
     [Fact]
     public void A_message_is_unchanged_after_its_way_through_a_frame()
     {
