@@ -125,6 +125,34 @@ public sealed class LargeStoreTests : IDisposable
         }
     }
 
+    [Fact]
+    public async Task Values_that_the_log_only_refers_to_survive_a_kill_and_reach_the_archive()
+    {
+        const int Count = 100;
+        await using (var first = await ArchivingCluster.StartAsync(1, archive.Path, "valueCacheMebibytes: 0"))
+        {
+            var node = first.Nodes[0];
+            await WriteAsync(first.Clients[0], count: 1, round: 1);
+            await UntilSavedAsync(first, node);
+            await first.ControlAsync("backup", "now", "--wait");
+            await WriteAsync(first.Clients[0], Count, round: 2);
+
+            await node.KillAsync();
+
+            Assert.Equal((true, false), (JournalHasValue(node, "acceptor"), JournalHasValue(node, "learner")));
+            first.StartMissing();
+            await first.UntilReadyAsync();
+            await CheckAsync(first.Clients[0], Count, round: 2);
+            await first.UntilArchivedAsync();
+        }
+
+        await using var restored = await CombinedCluster.StartAsync(1, $"beginFrom: {archive.Path}");
+        await CheckAsync(restored.Clients[0], Count, round: 2);
+
+        static bool JournalHasValue(ClusterNode node, string role) => Directory.GetFiles(Path.Combine(node.DataFolder, role), "segment-*")
+            .Any(file => File.ReadAllBytes(file).AsSpan().IndexOf(ValueOf(0, round: 2).Span) >= 0);
+    }
+
     private static KV.KVClient KeysOf(ProcessCluster cluster) => new(cluster.Clients[0].Channel);
 
     private static void ChangeByte(string path)
