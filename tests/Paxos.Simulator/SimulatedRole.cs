@@ -89,6 +89,11 @@ internal sealed class SimulatedRole(World world, BaseNode node, SimulatedDisk? d
             world.Find(Id.Name)!.Values.Follow(Id, record);
         }
 
+        if (node is Learner { HasPausedBatch: true, AppliedTo: var applied })
+        {
+            world.Checkers.PausedIn(applied.Next);
+        }
+
         if (mayHaveApplied && node is Learner learner)
         {
             world.Applies(learner);

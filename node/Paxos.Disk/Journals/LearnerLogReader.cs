@@ -18,7 +18,7 @@ public sealed class LearnerLogReader
     private readonly IValueFiles files;
     private readonly LoggedValues values;
 
-    // The start has found the slots after the first up to the second, but could not replay them. They are fetched and logged again.
+    // The start could not replay the slots after replayedTo, up to foundTo. They are not lost: the learner fetches and logs them again.
     private readonly Slot replayedTo;
     private readonly Slot foundTo;
 

@@ -71,7 +71,7 @@ internal sealed class LearnerLog
         var isWritten = record.Slot == state.AppliedTo.Next && record.Values.All(
             value => value.Address + value.Length <= values.Log.WrittenTo && values.Log.Covers(new(value.Address, value.Length, 0)));
 
-        // The log's readers would wait for an address that lies ahead.
+        // Otherwise the archive would take a value that a crash has lost for one that is still to be written.
         values.Log.SkipPast(record.Values[^1].Address);
         return isWritten ? BatchSeparation.Join(record, values.Log.Files) : null;
     }

@@ -11,6 +11,7 @@ internal sealed class CheckerSet
     private readonly ConfigurationChecker configurations;
     private readonly EpochChecker epochs;
     private readonly TrimReportChecker trimWords;
+    private readonly FreshReadChecker freshReads;
 
     /// <summary>Every checker that needs nothing but to watch.</summary>
     /// <param name="counters">Where checkers count.</param>
@@ -22,6 +23,7 @@ internal sealed class CheckerSet
         configurations = new ConfigurationChecker(Votes.Log, counters);
         epochs = new EpochChecker(configurations);
         trimWords = new TrimReportChecker(trimCopies);
+        freshReads = new FreshReadChecker(counters);
         checkers =
         [
             configurations,
@@ -35,7 +37,7 @@ internal sealed class CheckerSet
             new IdentityChecker(),
             new WatermarkChecker(Votes.Log),
             new ReadIndexChecker(configurations),
-            new FreshReadChecker(counters),
+            freshReads,
             new LearnerChecker(Votes.Log),
             new LeaderChecker(counters),
             new TrimChecker(Votes.Log, counters, now, trimCopies),
@@ -82,6 +84,9 @@ internal sealed class CheckerSet
             checker.Received(to, envelope);
         }
     }
+
+    /// <summary>A learner has paused in a batch. Readers see its first commands, although it may be logged only when it ends.</summary>
+    public void PausedIn(Slot slot) => freshReads.OnApplying(slot);
 
     /// <summary>See <see cref="Checker.RecordAsked"/>.</summary>
     public void RecordAsked(NodeId role, DurableRecord record)

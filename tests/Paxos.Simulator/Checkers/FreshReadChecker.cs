@@ -20,7 +20,16 @@ internal sealed class FreshReadChecker(Counters counters) : Checker
     /// <inheritdoc/>
     public override void RecordAsked(NodeId role, DurableRecord record)
     {
-        if (role.Role == Role.Learner && RecordCodec.Summarise([record]).Slots is { Last: var slot } && slot > applied)
+        if (role.Role == Role.Learner && RecordCodec.Summarise([record]).Slots is { Last: var slot })
+        {
+            OnApplying(slot);
+        }
+    }
+
+    /// <summary>A learner has begun to apply a slot.</summary>
+    public void OnApplying(Slot slot)
+    {
+        if (slot > applied)
         {
             applied = slot;
             counters.EarlySlots += applied > announced ? 1 : 0;
