@@ -83,6 +83,12 @@ internal sealed class LeaderContact(BaseNode node, VoteLog votes)
     /// </summary>
     public void OnPreElectionRequest(NodeId from, PreElectionRequest request, DiskId disk, Ballot promised)
     {
+        // A candidate whose promise is still on its way asks instead of repeating its Prepare. Another must not outbid it meanwhile.
+        if (request.Nonce == PreElectionRequest.WhilePreparing && request.Owner == promised.Owner)
+        {
+            Record(from.Name);
+        }
+
         var isNominated = nomination is { } nominated && nominated.Ballot == promised && nominated.Successor == request.Owner
             && !node.Now.HasReached(nominationEndsAt);
         var silenceMax = leaderName.Length == 0 ? node.Options.FirstElectionMilliseconds : lateness.SilenceMillisecondsMax;

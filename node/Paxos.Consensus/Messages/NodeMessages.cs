@@ -85,7 +85,11 @@ internal sealed record JournalPositionResponse(DiskId Acceptor, ulong Incarnatio
 /// <summary>Asks whether an acceptor would promise a ballot, without changing anything (pre-vote; Ongaro's thesis, section 9.6).</summary>
 /// <param name="Nonce">Distinguishes the attempts of a candidate.</param>
 /// <param name="Owner">The candidate, as in <see cref="Ballot.Owner"/>.</param>
-internal sealed record PreElectionRequest(ulong Nonce, ulong Owner) : Message;
+internal sealed record PreElectionRequest(ulong Nonce, ulong Owner) : Message
+{
+    /// <summary>The nonce of a candidate that is in phase 1 already, and waits for this acceptor's promise.</summary>
+    public const ulong WhilePreparing = 0;
+}
 
 /// <summary>The response to a <see cref="PreElectionRequest"/>. A rejection also names the ballot to exceed.</summary>
 /// <param name="Nonce">Copied from the request.</param>

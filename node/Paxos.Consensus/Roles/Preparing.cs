@@ -104,7 +104,7 @@ internal sealed class Preparing : ProposerState
             SendPrepare();
 
             // The response includes the promised ballot and needs no disk, so it distinguishes a slow disk from a lost acceptor.
-            Proposer.SendToAcceptors(PendingAcceptors, new PreElectionRequest(Nonce: 0, Proposer.Owner));
+            Proposer.SendToAcceptors(PendingAcceptors, new PreElectionRequest(PreElectionRequest.WhilePreparing, Proposer.Owner));
         }
     }
 

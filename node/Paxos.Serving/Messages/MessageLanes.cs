@@ -1,5 +1,6 @@
 using Paxos.Consensus.Gossip;
 using Paxos.Consensus.Links;
+using Paxos.Consensus.Log;
 using Paxos.Consensus.Messages;
 using Paxos.Primitives;
 
@@ -28,6 +29,8 @@ public static class MessageLanes
         object? subject = envelope.Message switch
         {
             Accept it => (it.Ballot, it.First, it.Batches.Count),
+            Submit { Commands: [Execute first, ..] and [.., Execute last] } it =>
+                (first.Session, first.Sequence, last.Session, last.Sequence, it.Commands.Count),
             Promise it => (it.Ballot, it.Covers),
             FetchResponse it => (it.First, it.Batches.Count),
             VotesResponse it => (it.Nonce, it.Covers),

@@ -84,6 +84,19 @@ public sealed class LinkSenderTests
     }
 
     [Fact]
+    [Trait("Rule", "Q8")]
+    public void Writes_are_queued_once_however_often_the_leader_changes()
+    {
+        static Submit Writes(ulong session, params ulong[] sequences) =>
+            new([.. sequences.Select(sequence => new Execute(new(session), sequence, AckedBelow: 0, default))]);
+        Submit[] different = [Writes(1, 4), Writes(1, 5), Writes(2, 4), Writes(1, 4, 6), Writes(1, 4, 5, 6)];
+
+        Assert.All(different, submit => Assert.True(Add(submit, 500_000)));
+
+        Assert.All(different, submit => Assert.False(Add(new Submit([.. submit.Commands]), 500_000)));
+    }
+
+    [Fact]
     public void A_message_that_has_left_in_part_starts_again_on_the_next_connection()
     {
         AddBacklog(1);

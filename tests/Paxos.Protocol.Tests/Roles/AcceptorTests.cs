@@ -210,6 +210,25 @@ public sealed class AcceptorTests
     }
 
     [Theory]
+    [InlineData(0, false)]
+    [InlineData(1, true)]
+    [Trait("Rule", "Q9")]
+    public void Only_the_promised_candidate_is_protected_while_it_waits_for_the_promise(ulong ownerOffset, bool isRivalGranted)
+    {
+        var acceptor = ActiveAcceptor();
+        acceptor.Tick(new Instant(10_000));
+        acceptor.Receive(Leader, new Prepare(Round(1), Slot.First));
+        acceptor.Tick(new Instant(10_400));
+        acceptor.Receive(Leader, new PreElectionRequest(PreElectionRequest.WhilePreparing, Round(1).Owner + ownerOffset));
+        acceptor.TakeEffects();
+
+        acceptor.Tick(new Instant(10_800));
+        acceptor.Receive(Leader with { Name = "proposer2" }, new PreElectionRequest(1, 99));
+
+        Assert.Equal(isRivalGranted, Assert.Single(acceptor.Sent<PreElectionResponse>()).Granted);
+    }
+
+    [Theory]
     [InlineData("acceptor1", true)]
     [InlineData("proposer1", false)]
     public void Sole_acceptor_lets_only_its_own_process_campaign_at_its_start(string candidate, bool isGranted)

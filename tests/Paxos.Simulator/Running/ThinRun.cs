@@ -179,10 +179,16 @@ internal sealed class ThinRun : Simulation
         Phase("the leader is killed");
         Put();
         World.Agenda.Run(World.Random.Next(10, 3_000));
-        var leader = Leaders.Single();
+        var (leader, elections) = (Leaders.Single(), World.Counters.LeaderChanges);
         leader.Crash();
         leader.Start();
         AwaitResponses();
+
+        // Two proposers may happen to campaign at the same moment, but then the higher ballot stays.
+        if (World.Counters.LeaderChanges - elections is > 2 and var count)
+        {
+            throw new ViolationException("stability", $"Q9: promises with large votes have cost {count} elections");
+        }
     }
 
     private void Renew()
