@@ -79,7 +79,10 @@ internal sealed class CurrentLeader(ServingNode node, AppliedState state)
         }
 
         nextCallAt = node.Now.Plus(node.Options.LearnerWaitMilliseconds / 4);
-        foreach (var name in due is null ? [] : node.Context.InitialAcceptors)
+
+        // The setting may be older than the last change of the acceptors.
+        var members = node.Configuration!.Acceptors.Select(acceptor => acceptor.Name);
+        foreach (var name in due is null ? [] : node.Context.InitialAcceptors.Union(members))
         {
             node.RequestIdentity(new NodeId(name, Role.Acceptor), node.Context.IncarnationId);
         }

@@ -43,6 +43,19 @@ public sealed class FormerLearnerScenarios
     }
 
     [Fact]
+    public void Acceptors_that_no_setting_names_hear_the_learners_too()
+    {
+        using var cluster = ChangingCluster.Start();
+        cluster.Change(ChangingCluster.Spares);
+        List<string> names = [.. ChangingCluster.First.Split(','), .. ChangingCluster.Spares.Split(',')];
+
+        Empty(cluster, names);
+        cluster.Run(20_000);
+
+        Assert.All(names, name => Assert.Contains("rescue plan", cluster.Node<Acceptor>(name).NotReadyReason, StringComparison.Ordinal));
+    }
+
+    [Fact]
     public void A_blank_disk_of_an_intact_cluster_names_no_rescue_while_the_other_acceptors_are_down()
     {
         using var cluster = ScenarioCluster.Running(Documented);
