@@ -66,8 +66,9 @@ public sealed class Feeder
     /// <summary>What a waiting cluster waits for; null in other modes.</summary>
     public StartDecision? Start => Mode == ClusterMode.Waiting ? election.Start.Decision : null;
 
-    public IReadOnlyList<ReplicaAdvice> Advice =>
-        context.State.IsRetired ? [ReplicaAdvice.UndoRetirement] : ReplicaHealth.Advise(Health.Condition, Mode, Start, context.IsPaired);
+    public IReadOnlyList<ReplicaAdvice> Advice => context.State.IsRetired
+        ? [ReplicaAdvice.UndoRetirement]
+        : ReplicaHealth.Advise(Health.Condition, Mode, Start, context.IsPaired, context.IsDenied);
 
     /// <summary>Why the node must refuse every caller unless the store has authentication enabled; null if it need not.</summary>
     public string? Closure => context switch

@@ -68,6 +68,9 @@ public sealed class FeederContext(FeederOptions options)
     /// <summary>The clusters that have responded to those.</summary>
     public IEnumerable<SourceProbe> Reached => Probes.Where(probe => probe.Failure is null).Select(probe => probe.Result);
 
+    /// <summary>Whether the partner runs, and refuses this primary's login.</summary>
+    public bool IsDenied => Probes.Any(probe => probe.Failure is { NeedsLogin: true });
+
     /// <summary>See <see cref="HealthReport.HasAskedPartner"/>.</summary>
     public bool HasAskedPartner { get; set; }
 

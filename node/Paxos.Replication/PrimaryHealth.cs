@@ -8,6 +8,12 @@ internal static class PrimaryHealth
 {
     private const string Failover = ReplicaHealth.Failover;
     private const string Forget = "'paxosctl replica forget'";
+    private const string ReachPartner = "start the partner, and let one of the two call the other. Only if no application uses the "
+        + $"partner, run {Failover}, or {Forget} if it is gone for good";
+
+    // Force is refused while the partner responds. A standby that has no login cannot copy the users, so it accepts none either.
+    private const string GiveLogin = "give the partner a login here with the role root, by its replica-password-file or "
+        + "replica-cert-file. If it has one, check those settings of this cluster";
 
     // Longer than a restart of the partner's nodes, or an election there.
     private const long AwayMillisecondsMin = 20_000;
@@ -52,8 +58,7 @@ internal static class PrimaryHealth
 
     private static string DescribeWait(FeederContext context) =>
         $"this cluster was down, and its partner {context.State.Partner?.ToString() ?? context.Options.Source} may have been promoted "
-        + $"meanwhile{DescribeFailure(context)}, so it serves only serializable reads: start the partner, and let one of the two call the "
-        + $"other. Only if no application uses the partner, run {Failover}, or {Forget} if it is gone for good";
+        + $"meanwhile{DescribeFailure(context)}, so it serves only serializable reads: {(context.IsDenied ? GiveLogin : ReachPartner)}";
 
     private static string DescribeYielding(FeederContext context) =>
         $"this cluster has data of its own, and its replica-of names another primary, {context.Options.Source}, so it serves only "

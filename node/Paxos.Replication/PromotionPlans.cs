@@ -91,11 +91,16 @@ public static class PromotionPlans
                 + "replica-of with the other's URLs";
         }
 
+        if (source.Probe?.Failure is { NeedsLogin: true } failure)
+        {
+            return $"the other cluster responds, and may be a primary ({failure.Detail}): see 'paxosctl replica status' at both for the "
+                + "login that is missing. To give up its writes, first stop all of its nodes";
+        }
+
         var finding = source.Seen switch
         {
             { } it when PairRules.IsWriting(it) => $"{it.Urls} is a primary, and responds",
             { } it when state.IsReplica && !PairRules.Follows(it.Replica, source.OwnId) => $"{it.Urls} responds",
-            null when source.Probe?.Failure is { NeedsLogin: true } failure => $"the other cluster responds ({failure.Detail})",
             _ => null,
         };
         var switchover = state.Mode == ClusterMode.Standby ? "run" : "make this one its standby by 'paxosctl replica reinit', and then run";

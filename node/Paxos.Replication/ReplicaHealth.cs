@@ -22,7 +22,8 @@ public sealed record ReplicaHealth(ReplicaCondition Condition, string Sentence)
     public bool IsHealthy => Condition < ReplicaCondition.Lagging;
 
     /// <summary>The steps that the sentence names, the most cautious first; empty where no command or setting of a replica helps.</summary>
-    internal static ReplicaAdvice[] Advise(ReplicaCondition condition, ClusterMode mode, StartDecision? start, bool isPaired)
+    internal static ReplicaAdvice[] Advise(
+        ReplicaCondition condition, ClusterMode mode, StartDecision? start = null, bool isPaired = false, bool isDenied = false)
     {
         ReplicaAdvice[] ifLost = mode switch
         {
@@ -43,6 +44,7 @@ public sealed record ReplicaHealth(ReplicaCondition Condition, string Sentence)
             ReplicaCondition.SourceCompacted or ReplicaCondition.SourceRestored or ReplicaCondition.Diverged
                 when mode != ClusterMode.Copying => [ReplicaAdvice.Reinitialize, ReplicaAdvice.ForcePromote],
             ReplicaCondition.Superseded => [ReplicaAdvice.Reinitialize, ReplicaAdvice.ForcePromote],
+            ReplicaCondition.AwaitingPartner when isPaired && isDenied => [ReplicaAdvice.GiveLogin],
             ReplicaCondition.AwaitingPartner when isPaired => [ReplicaAdvice.ReachSource, ReplicaAdvice.ForcePromote, ReplicaAdvice.Forget],
             ReplicaCondition.AwaitingPartner => [ReplicaAdvice.Reinitialize],
             ReplicaCondition.PartnerAway => [ReplicaAdvice.ReachSource, ReplicaAdvice.Forget],
@@ -130,7 +132,7 @@ public sealed record ReplicaHealth(ReplicaCondition Condition, string Sentence)
     private static ReplicaHealth Of(ReplicaProblem problem, ClusterMode mode)
     {
         var detail = problem.Detail.TrimEnd('.');
-        var ifLost = Advise(problem.Condition, mode, start: null, isPaired: false) switch
+        var ifLost = Advise(problem.Condition, mode) switch
         {
             [_, ReplicaAdvice.Restore, ..] => $"; if the source is lost, {Restore}",
             [_, ReplicaAdvice.ForcePromote, ..] => $"; if the source is lost, run {Failover}",

@@ -33,6 +33,26 @@ public sealed class ReplicaHealthTests
         Assert.Equal(ReplicaCondition.Streaming, Observe(Streaming, afterSeconds: 3_600));
     }
 
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public void A_waiting_primary_advises_force_only_where_that_is_accepted(bool isDenied)
+    {
+        var waiting = new ReplicaState { Partner = new("west", 2), AwaitsPartner = true };
+        var failure = isDenied ? ReplicaProblem.LoginRequired("west") : new(ReplicaCondition.SourceUnreachable, "silent");
+        context.Probes = [new() { Failure = failure }];
+
+        var condition = Observe(waiting, afterSeconds: 0);
+
+        var sentence = PrimaryHealth.Of(context).Sentence;
+        var advice = ReplicaHealth.Advise(condition, context.Mode, isPaired: true, isDenied: context.IsDenied);
+        var plan = PromotionPlans.Promote(context.Known!, new(IsForced: true), new(context.Probes[0], [], AgeMilliseconds: 0));
+        Assert.Equal((ReplicaCondition.AwaitingPartner, isDenied), (condition, plan.IsRefused));
+        Assert.Equal((isDenied, !isDenied), (advice.Contains(ReplicaAdvice.GiveLogin), advice.Contains(ReplicaAdvice.ForcePromote)));
+        Assert.Contains(isDenied ? "replica-password-file" : "--failover", sentence, StringComparison.Ordinal);
+        Assert.DoesNotContain(isDenied ? "--failover" : "replica-password-file", sentence, StringComparison.Ordinal);
+    }
+
     private ReplicaCondition Observe(ReplicaState state, long afterSeconds)
     {
         context.Now = context.Now.Plus(1_000 * afterSeconds);

@@ -7,6 +7,7 @@ using Paxos.Consensus.Log;
 using Paxos.Consensus.Starting;
 using Paxos.Primitives;
 using Paxos.Primitives.Modes;
+using Paxos.Replication;
 using Paxos.Serving.Health;
 using Paxos.Serving.Messages;
 using Paxos.Serving.Roles;
@@ -179,6 +180,7 @@ internal sealed class ClusterSite : Site
             HasHistory = state.History.Last is not null,
             PartnerId = state.Partner?.ClusterId ?? 0,
             Replication = health.Condition,
+            IsDenied = node.Feeder.Advice.Contains(ReplicaAdvice.GiveLogin),
             SourceId = state.IsReplica ? state.SourceId : 0,
             Lag = TimeSpan.FromMilliseconds(health.LagMilliseconds),
             IsArchiveHealthy = archive is { IsHealthy: true },

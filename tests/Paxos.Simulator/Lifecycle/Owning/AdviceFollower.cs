@@ -136,6 +136,7 @@ internal sealed class AdviceFollower(Fleet fleet, Habits habits)
             _ when cluster != fleet.Primary && !cluster.Manifest.HasSourceLogin => GiveLogin(cluster),
             _ when cluster != fleet.Primary => NamePrimary(cluster) ?? Recreate(cluster),
             not null when cluster.Manifest != naming => Restart(cluster, naming),
+            { Manifest.HasSourceLogin: false } when cluster.Status!.Advises(ReplicaAdvice.GiveLogin) => GiveLogin(other),
             { Status: { IsWaiting: true } or { IsCopying: true } } when other.Manifest.Source == cluster.Site => null,
             { Status.IsWritable: true } => () => fleet.Replace(other, other.Manifest with { Source = cluster.Site }),
             _ when cluster.Partner is null => Restart(cluster, cluster.Manifest with { Source = null }),

@@ -31,6 +31,9 @@ internal sealed partial record SiteStatus(DateTimeOffset At, ulong ClusterId, st
     /// <summary>The recorded partner; 0 if there is none, as while a member has the older version.</summary>
     public ulong PartnerId { get; init; }
 
+    /// <summary>Whether the other cluster refuses this one's login.</summary>
+    public bool IsDenied { get; init; }
+
     /// <summary>0 for a primary, also for one that was promoted.</summary>
     public ulong SourceId { get; init; }
 
@@ -52,7 +55,7 @@ internal sealed partial record SiteStatus(DateTimeOffset At, ulong ClusterId, st
     public bool Advises(ReplicaAdvice step)
     {
         var started = IsCopying ? ClusterMode.Copying : ClusterMode.Standby;
-        return ReplicaHealth.Advise(Replication, IsWaiting ? ClusterMode.Waiting : started, Start, isPaired: PartnerId != 0).Contains(step);
+        return ReplicaHealth.Advise(Replication, IsWaiting ? ClusterMode.Waiting : started, Start, PartnerId != 0, IsDenied).Contains(step);
     }
 
     /// <summary>The histories in the commands <c>backup abandon</c> of its sentences.</summary>
