@@ -104,7 +104,11 @@ public sealed class AcceptorChangeTests(ITestOutputHelper output) : RealHostsTes
 
             async Task DeleteFilesAsync(string node, string pattern)
             {
-                var files = Directory.GetFiles(await Hosts.VolumeOfAsync($"{Name}-{node}-g1"), pattern, SearchOption.AllDirectories);
+                var volume = await Hosts.VolumeOfAsync($"{Name}-{node}-g1");
+
+                // A node that misses a file ends by itself, and the kill would then find no process.
+                await Hosts.FreezeAsync($"{Name}-{node}-0");
+                var files = Directory.GetFiles(volume, pattern, SearchOption.AllDirectories);
                 Assert.NotEmpty(files);
                 Array.ForEach(files, File.Delete);
                 await Hosts.CrashAsync($"{Name}-{node}-0");

@@ -42,10 +42,10 @@ host_ctr() {
   ctr --address "$TEST_HOSTS/$1/containerd.sock" --namespace k8s.io "${@:2}"
 }
 
-crash_pod() {
+signal_pod() {
   local found
   found=$(kubectl get pod --namespace "$1" "$2" --output 'jsonpath={.spec.nodeName} {.status.containerStatuses[0].containerID}')
-  host_ctr "${found%% *}" tasks kill --signal KILL "${found##*/}"
+  host_ctr "${found%% *}" tasks kill --signal "$3" "${found##*/}"
 }
 
 # A kubelet writes to fixed folders and sets parameters of the kernel. Both go to files of the host, so the machine stays as it is.

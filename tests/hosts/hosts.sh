@@ -17,6 +17,7 @@
 #   hosts.sh resizes fail|work [NAMESPACE]
 #                                       whether kubelets can grow the file systems of a namespace's claims
 #   hosts.sh crash NAMESPACE POD        kills the processes of a pod's first container
+#   hosts.sh freeze NAMESPACE POD       stops its main process until it is killed
 #
 # NODE_UNDER_TEST names the paxos-node that is Kubernetes' store. See docs/internals/testing-kubernetes.md.
 set -euo pipefail
@@ -115,7 +116,8 @@ run_inside() {
     image:*) make_image "${@:2}" ;;
     volume:3) mount_volume "$2" "$3" ;;
     resizes:[23]) set_resizes "$2" "${3:-default}" ;;
-    crash:3) crash_pod "$2" "$3" ;;
+    crash:3) signal_pod "$2" "$3" KILL ;;
+    freeze:3) signal_pod "$2" "$3" STOP ;;
     _boot:2) boot "$2" ;;
     _provision:1) provision_volumes ;;
     _reclaim:1) reclaim_volumes ;;

@@ -125,6 +125,9 @@ internal sealed class HostsTestbed(string folder, string program, bool isExclusi
     /// <summary>Kills the process of a pod, as a crash would.</summary>
     public Task CrashAsync(string pod) => RealHosts.RunAsync("crash", Namespace, pod);
 
+    /// <summary>Stops the process of a pod until it is killed.</summary>
+    public Task FreezeAsync(string pod) => RealHosts.RunAsync("freeze", Namespace, pod);
+
     /// <summary>Whether kubelets fail to grow the file systems of this namespace's claims.</summary>
     public Task FailResizesAsync(bool fails = true) => RealHosts.RunAsync("resizes", fails ? "fail" : "work", Namespace);
 
