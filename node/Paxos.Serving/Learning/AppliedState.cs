@@ -30,6 +30,8 @@ internal sealed class AppliedState(ProtocolOptions options)
 
     public StateMachine Machine { get; private set; } = new(options.SessionTimeToLiveMilliseconds);
 
+    public ReadPacer Reads => field ??= new(this);
+
     public ArchiveFeed ArchiveFeed { get; } = new();
 
     /// <summary>The slot in which this process restored the store from a backup; none if it has not.</summary>

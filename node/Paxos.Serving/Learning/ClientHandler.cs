@@ -93,6 +93,7 @@ internal sealed class ClientHandler
     public void Flush()
     {
         reads.Flush(leader.Node);
+        state.Reads.Flush();
         Responder.Leases.Flush();
         Watches.EndExpired();
         Subscriptions.Flush();

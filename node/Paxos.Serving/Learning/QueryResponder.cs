@@ -18,6 +18,7 @@ internal sealed class QueryResponder(ServingNode node, AppliedState state, Value
 
     // Queries that wait for values from disk. Used to ignore the client node's retries.
     private readonly HashSet<ViewQuery> queriesAwaitingValues = [];
+    private readonly HashSet<ViewQuery> deferredQueries = [];
 
     public int ViewCount => views.Count;
 
@@ -28,32 +29,17 @@ internal sealed class QueryResponder(ServingNode node, AppliedState state, Value
 
     public IEnumerable<StoreView> Views => views.Held.Views;
 
+    /// <summary>Serves a read in its turn. If too many wait it is dropped, and the client node retries.</summary>
     public void Respond(NodeId client, Query query)
     {
         var id = new ViewQuery(client, query.RequestId);
-        var (isCaughtUp, read) = OperationCodec.Unmark(query.Operation);
-        var (operation, failure) = StateMachine.Decode(read);
-        if (operation is null)
+        if (!state.Reads.IsBusy)
         {
-            Send(id, failure);
+            state.Reads.Run((Responder: this, id, query), static it => it.Responder.RespondNow(it.id, it.query));
         }
-        else if (query.Kind == RequestKind.LinearizableRead
-            && ReplicaRules.FindLinearizableRefusal(state.Machine.Store.Replica, operation, isCaughtUp) is { } refusal)
+        else if (deferredQueries.Count < node.Options.WaitingReadsMax && deferredQueries.Add(id))
         {
-            Send(id, refusal);
-        }
-        else if (Caller.Unwrap(operation).Inner is TimeToLiveOperation)
-        {
-            Leases.Respond(id, query.Kind, operation);
-        }
-        else if (gate.IsOpen)
-        {
-            // All values are in memory, so the read does not wait for the disk.
-            Execute(id, operation);
-        }
-        else if (queriesAwaitingValues.Add(id))
-        {
-            LoadValuesAndExecute(id, operation);
+            Defer(id, query);
         }
     }
 
@@ -92,6 +78,40 @@ internal sealed class QueryResponder(ServingNode node, AppliedState state, Value
         {
             views.Held.CloseOldest();
             values.DoViewsPinTooMuch = false;
+        }
+    }
+
+    private void Defer(ViewQuery id, Query query) => state.Reads.Defer(() =>
+    {
+        deferredQueries.Remove(id);
+        RespondNow(id, query);
+    });
+
+    private void RespondNow(ViewQuery id, Query query)
+    {
+        var (isCaughtUp, read) = OperationCodec.Unmark(query.Operation);
+        var (operation, failure) = StateMachine.Decode(read);
+        if (operation is null)
+        {
+            Send(id, failure);
+        }
+        else if (query.Kind == RequestKind.LinearizableRead
+            && ReplicaRules.FindLinearizableRefusal(state.Machine.Store.Replica, operation, isCaughtUp) is { } refusal)
+        {
+            Send(id, refusal);
+        }
+        else if (Caller.Unwrap(operation).Inner is TimeToLiveOperation)
+        {
+            Leases.Respond(id, query.Kind, operation);
+        }
+        else if (gate.IsOpen)
+        {
+            // All values are in memory, so the read does not wait for the disk.
+            Execute(id, operation);
+        }
+        else if (queriesAwaitingValues.Add(id))
+        {
+            LoadValuesAndExecute(id, operation);
         }
     }
 

@@ -207,7 +207,7 @@ public sealed class Learner : ServingNode
     internal StartDecision? StartWait => restore.Wait;
 
     /// <summary>Whether work is paused. Each call of <see cref="BaseNode.TakeEffects"/> continues it for one step.</summary>
-    public bool HasPendingWork => HasPausedBatch || IsInstalling;
+    public bool HasPendingWork => HasPausedBatch || IsInstalling || (state.Reads.HasPendingWork && MayServe);
 
     public bool HasPausedBatch => state.IsApplying && !divergence.HasDiverged;
 

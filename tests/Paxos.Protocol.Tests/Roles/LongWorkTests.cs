@@ -116,6 +116,36 @@ public sealed class LongWorkTests
     }
 
     [Theory]
+    [InlineData(RequestKind.SerializableRead)]
+    [InlineData(RequestKind.LinearizableRead)]
+    public void Reads_that_are_ready_together_are_spread_over_runs_and_served_once_in_order(RequestKind kind)
+    {
+        Fill();
+        var read = Transaction([If("k0000", KeyField.Version, Relation.Greater, 0, "k0040")], [Range("k0000")]);
+        var queries = Enumerable.Range(0, 300).Select(_ => ToQuery(read, kind)).ToList();
+        var meter = learner.Node.Store.Budget.Meter;
+        var before = meter.Visits;
+
+        queries.Append(queries[^1]).ToList().ForEach(query => learner.Node.Receive(RoleFixture.ClientNode, query));
+        if (kind == RequestKind.LinearizableRead)
+        {
+            var request = Assert.Single(learner.Node.Sent<ReadIndexRequest>());
+            learner.Node.Receive(RoleFixture.Leader, new ReadIndexResponse(request.Nonce, learner.Node.AppliedTo));
+        }
+
+        List<QueryResponse> responses = [];
+        do
+        {
+            responses.AddRange(learner.Node.Sent<QueryResponse>());
+            Assert.InRange(meter.Visits - before, 0, 10 * Budget);
+            before = meter.Visits;
+        }
+        while (learner.Node.HasPendingWork);
+
+        Assert.Equal(queries.Select(query => query.RequestId), responses.Select(response => response.RequestId));
+    }
+
+    [Theory]
     [InlineData(RequestKind.SerializableRead, false, true)]
     [InlineData(RequestKind.SerializableRead, true, false)]
     [InlineData(RequestKind.LinearizableRead, false, false)]

@@ -54,7 +54,7 @@ internal sealed class ValuePrefetcher(ServingNode node, AppliedState state, Valu
     /// <summary>Starts queued operations while the memory limit allows.</summary>
     public void Flush()
     {
-        while (reservedBytes < node.Options.Values.QueueBytes && queued.TryDequeue(out var request))
+        while (reservedBytes < node.Options.Values.QueueBytes && !state.Reads.IsBusy && queued.TryDequeue(out var request))
         {
             RunOrLoad(request);
         }
@@ -72,6 +72,22 @@ internal sealed class ValuePrefetcher(ServingNode node, AppliedState state, Valu
     }
 
     private void RunOrLoad(PrefetchRequest request)
+    {
+        if (request.Fail is null)
+        {
+            RunOrLoadNow(request);
+        }
+        else if (state.Reads.IsBusy)
+        {
+            state.Reads.Defer(() => RunOrLoadNow(request));
+        }
+        else
+        {
+            state.Reads.Run(request, RunOrLoadNow);
+        }
+    }
+
+    private void RunOrLoadNow(PrefetchRequest request)
     {
         request.Loaded.ForEach(value => state.Machine.Store.Values.Cache(value.Name, value.Bytes));
         var uncached = request.FindUncached();
