@@ -17,7 +17,8 @@ internal sealed class ReadPacer(AppliedState state)
     /// <summary>Whether the last run may have left reads undone.</summary>
     public bool HasPendingWork { get; private set; }
 
-    private bool IsSpent => spentVisits >= StepsPerRun * state.Machine.Store.Budget.VisitsPerStep;
+    /// <summary>Whether this run has done all the work that reads may take.</summary>
+    public bool IsSpent => spentVisits >= StepsPerRun * state.Machine.Store.Budget.VisitsPerStep;
 
     /// <summary>Does a read's work now, and counts it.</summary>
     public void Run<T>(T argument, Action<T> work)

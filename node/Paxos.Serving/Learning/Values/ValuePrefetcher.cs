@@ -51,12 +51,12 @@ internal sealed class ValuePrefetcher(ServingNode node, AppliedState state, Valu
         }
     }
 
-    /// <summary>Starts queued operations while the memory limit allows.</summary>
+    /// <summary>Starts queued operations while the memory limit allows. They are older than deferred reads, and go first.</summary>
     public void Flush()
     {
-        while (reservedBytes < node.Options.Values.QueueBytes && !state.Reads.IsBusy && queued.TryDequeue(out var request))
+        while (reservedBytes < node.Options.Values.QueueBytes && !state.Reads.IsSpent && queued.TryDequeue(out var request))
         {
-            RunOrLoad(request);
+            state.Reads.Run(request, RunOrLoadNow);
         }
     }
 
