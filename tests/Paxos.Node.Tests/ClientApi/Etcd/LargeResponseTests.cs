@@ -231,7 +231,7 @@ public sealed class LargeResponseTests
         new CompactOperation(port.Role.Revision + 2),
     ];
 
-    private static async Task<RangeResponse> ReadAsync(EtcdPort port, string way, RangeRequest request)
+    internal static async Task<RangeResponse> ReadAsync(EtcdPort port, string way, RangeRequest request)
     {
         switch (way)
         {

@@ -69,6 +69,7 @@ internal sealed class ResponseWriter(ServerCallContext context, SlowCallers slow
     /// <summary>The same for entries of any type.</summary>
     public async Task WriteAsync(IMessage response, EntryFormat format, StreamedResponse? stream, IReadOnlyList<long> lengths)
     {
+        stream?.FlushBeforeWait = FlushAsync;
         var isGrpc = IsGrpc(http);
         var pieces = (isGrpc ? ResponseLayout.ForProtobuf(response, format, lengths) : ResponseLayout.ForJson(response, format)).Pieces;
         if (isGrpc)
@@ -104,6 +105,7 @@ internal sealed class ResponseWriter(ServerCallContext context, SlowCallers slow
     /// <param name="last">The fields that only the last chunk carries: header, count and "more".</param>
     public async Task WriteChunksAsync(StreamedResponse stream, RangeResponse last)
     {
+        stream.FlushBeforeWait = FlushAsync;
         var remainingBytes = stream.Sizes[0].Bytes;
         do
         {
@@ -120,8 +122,20 @@ internal sealed class ResponseWriter(ServerCallContext context, SlowCallers slow
         await FlushAsync();
     }
 
+    private static void Copy(ReadOnlySpan<byte> bytes, PipeWriter writer)
+    {
+        while (!bytes.IsEmpty)
+        {
+            // LargeBytes caps the size of each buffer requested from the pipe.
+            var count = Math.Min(bytes.Length, GrowingWriter.LargeBytes);
+            bytes[..count].CopyTo(writer.GetSpan(count));
+            writer.Advance(count);
+            bytes = bytes[count..];
+        }
+    }
+
     // Each text is valid until the next one is read.
-    private static async IAsyncEnumerable<ReadOnlyMemory<byte>> ReadJsonAsync(StreamedResponse stream, long length, EntryFormat format)
+    private async IAsyncEnumerable<ReadOnlyMemory<byte>> ReadJsonAsync(StreamedResponse stream, long length, EntryFormat format)
     {
         var text = new ArrayBufferWriter<byte>();
         using var writer = JsonMessages.CreateWriter(text);
@@ -133,6 +147,7 @@ internal sealed class ResponseWriter(ServerCallContext context, SlowCallers slow
             if (formattedBytes >= JsonTurnBytes)
             {
                 formattedBytes = 0;
+                await FlushAsync();
                 await Task.Yield();
             }
 
@@ -142,18 +157,6 @@ internal sealed class ResponseWriter(ServerCallContext context, SlowCallers slow
             writer.Reset();
             text.ResetWrittenCount();
             text.Write(","u8);
-        }
-    }
-
-    private static void Copy(ReadOnlySpan<byte> bytes, PipeWriter writer)
-    {
-        while (!bytes.IsEmpty)
-        {
-            // LargeBytes caps the size of each buffer requested from the pipe.
-            var count = Math.Min(bytes.Length, GrowingWriter.LargeBytes);
-            bytes[..count].CopyTo(writer.GetSpan(count));
-            writer.Advance(count);
-            bytes = bytes[count..];
         }
     }
 

@@ -30,6 +30,12 @@ internal sealed class StreamedResponse(
     /// <summary>The trace that records how long the call waits for slices.</summary>
     public CallTrace? Trace { get; init; }
 
+    /// <summary>
+    /// Flushes the call's response before each wait for a slice. Kestrel's HTTP/2 writer can spin for as long as a call holds bytes that
+    /// it has written and not flushed, and a few such calls take all threads from the others.
+    /// </summary>
+    public Func<ValueTask>? FlushBeforeWait { get; set; }
+
     /// <summary>The next bytes: at least one, and at most <paramref name="bytesMax"/>. They are valid until the next call.</summary>
     /// <exception cref="RpcException">They cannot be read.</exception>
     public async ValueTask<ReadOnlyMemory<byte>> ReadAsync(long bytesMax)
@@ -105,10 +111,15 @@ internal sealed class StreamedResponse(
     {
         for (var attempt = 1; unread.IsEmpty; attempt++)
         {
-            using var clusterWait = Trace?.Measure(CallWait.Cluster);
-            reservation.Memory?.SetWaiting(forCaller: false);
             ReleaseCurrentSlice();
             Prefetch();
+            if (FlushBeforeWait is { } flush && pendingSlices.Peek() is not { IsCompletedSuccessfully: true, Result: SliceResult })
+            {
+                await flush();
+            }
+
+            using var clusterWait = Trace?.Measure(CallWait.Cluster);
+            reservation.Memory?.SetWaiting(forCaller: false);
             if (await pendingSlices.Dequeue() is SliceResult slice)
             {
                 currentSlice = slice.Bytes;

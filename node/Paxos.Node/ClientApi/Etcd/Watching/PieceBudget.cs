@@ -13,22 +13,23 @@ internal sealed class PieceBudget : IDisposable
     private readonly SemaphoreSlim yieldLimiter = new(Environment.ProcessorCount);
     private int largePiecesInUse;
 
+    /// <summary>Takes a permit if few are in use. <see cref="ReleaseLarge"/> must follow then.</summary>
+    public bool TryAcquireAtOnce() => TryTake(LargePiecesMax / 4);
+
     /// <summary>Waits until a stream may write its next piece. A slow watcher never blocks another stream here.</summary>
     /// <returns>Whether the piece may be large; <see cref="ReleaseLarge"/> must follow then.</returns>
-    public ValueTask<bool> AcquireAsync() => TryTake(LargePiecesMax / 4) ? new(true) : YieldThenTakeAsync();
-
-    public void ReleaseLarge() => Interlocked.Decrement(ref largePiecesInUse);
-
-    public void Dispose() => yieldLimiter.Dispose();
-
-    // Only a few streams proceed per pass through the thread pool's queue, so earlier pieces and other calls run first.
-    private async ValueTask<bool> YieldThenTakeAsync()
+    public async ValueTask<bool> YieldThenAcquireAsync()
     {
+        // Only a few streams proceed per pass through the thread pool's queue, so earlier pieces and other calls run first.
         await yieldLimiter.WaitAsync();
         await Task.Yield();
         yieldLimiter.Release();
         return TryTake(LargePiecesMax);
     }
+
+    public void ReleaseLarge() => Interlocked.Decrement(ref largePiecesInUse);
+
+    public void Dispose() => yieldLimiter.Dispose();
 
     private bool TryTake(int limit)
     {

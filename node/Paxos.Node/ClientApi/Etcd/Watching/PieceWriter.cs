@@ -87,7 +87,14 @@ internal sealed class PieceWriter(PipeWriter body, WatchStream stream, PieceBudg
     {
         while (true)
         {
-            holdsLargePermit = holdsLargePermit || await budget.AcquireAsync();
+            holdsLargePermit = holdsLargePermit || budget.TryAcquireAtOnce();
+            if (!holdsLargePermit)
+            {
+                // No bytes may stay unflushed during a wait: see StreamedResponse.FlushBeforeWait.
+                await FlushAsync();
+                holdsLargePermit = await budget.YieldThenAcquireAsync();
+            }
+
             rest = FillPiece(rest);
             if (rest.Bytes.IsEmpty && FreeBytes > 0)
             {

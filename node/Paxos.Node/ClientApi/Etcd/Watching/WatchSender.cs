@@ -117,6 +117,7 @@ internal sealed class WatchSender(WatchStream stream, PieceWriter writer, Server
             using var source =
                 await views.OpenAsync(context, credentials, [new(reply.Source, Scan.EventsField)], opened: null, cancellation);
             isViewOpen = true;
+            source.FlushBeforeWait = writer.FlushAsync;
             for (var remainingBytes = source.Sizes[0].Bytes; remainingBytes > 0;)
             {
                 var length = reply.Request.AllowsFragments ? await source.PeekEntriesAsync() : remainingBytes;

@@ -1,0 +1,93 @@
+using System.IO.Pipelines;
+using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Hosting;
+using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.Http.Features;
+
+namespace Paxos.Node.Tests.ClientApi.Etcd;
+
+/// <summary>Counts how often a call gives up its thread while the web server holds bytes of it that are not flushed.</summary>
+internal sealed class UnflushedBytes : IStartupFilter
+{
+    // The handler runs whenever a thread enters or leaves the flow of a call, and so at each await that waits.
+    private static readonly AsyncLocal<Body?> Current = new(change => change.PreviousValue?.OnLeft());
+
+    private int waits;
+    private long flushedBytes;
+
+    public int Waits => waits;
+
+    public long FlushedBytes => Interlocked.Read(ref flushedBytes);
+
+    public Action<IApplicationBuilder> Configure(Action<IApplicationBuilder> next) => app => next(app.Use(ObserveAsync));
+
+    private async Task ObserveAsync(HttpContext http, RequestDelegate next)
+    {
+        var body = new Body(this, http.Features.GetRequiredFeature<IHttpResponseBodyFeature>());
+        http.Features.Set<IHttpResponseBodyFeature>(body);
+        Current.Value = body;
+        try
+        {
+            await next(http);
+        }
+        finally
+        {
+            body.OnFlushed();
+        }
+    }
+
+    private sealed class Body(UnflushedBytes owner, IHttpResponseBodyFeature inner) : PipeWriter, IHttpResponseBodyFeature
+    {
+        private int unflushedBytes;
+        private Thread? writingThread;
+
+        public Stream Stream => inner.Stream;
+
+        public PipeWriter Writer => this;
+
+        public void OnLeft()
+        {
+            if (writingThread == Thread.CurrentThread)
+            {
+                Interlocked.Increment(ref owner.waits);
+            }
+        }
+
+        public void OnFlushed()
+        {
+            Interlocked.Add(ref owner.flushedBytes, unflushedBytes);
+            unflushedBytes = 0;
+            writingThread = null;
+        }
+
+        public override void Advance(int bytes)
+        {
+            unflushedBytes += bytes;
+            writingThread = Thread.CurrentThread;
+            inner.Writer.Advance(bytes);
+        }
+
+        public override ValueTask<FlushResult> FlushAsync(CancellationToken cancellationToken = default)
+        {
+            OnFlushed();
+            return inner.Writer.FlushAsync(cancellationToken);
+        }
+
+        public override Memory<byte> GetMemory(int sizeHint = 0) => inner.Writer.GetMemory(sizeHint);
+
+        public override Span<byte> GetSpan(int sizeHint = 0) => inner.Writer.GetSpan(sizeHint);
+
+        public override void CancelPendingFlush() => inner.Writer.CancelPendingFlush();
+
+        public override void Complete(Exception? exception = null) => inner.Writer.Complete(exception);
+
+        public Task CompleteAsync() => inner.CompleteAsync();
+
+        public void DisableBuffering() => inner.DisableBuffering();
+
+        public Task StartAsync(CancellationToken cancellationToken = default) => inner.StartAsync(cancellationToken);
+
+        public Task SendFileAsync(string path, long offset, long? count, CancellationToken cancellationToken = default) =>
+            inner.SendFileAsync(path, offset, count, cancellationToken);
+    }
+}
