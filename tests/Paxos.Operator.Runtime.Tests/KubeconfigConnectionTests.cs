@@ -101,12 +101,11 @@ public sealed class KubeconfigConnectionTests : IDisposable
     public async Task A_program_gives_credentials_and_gets_its_arguments_and_the_cluster()
     {
         var program = Path.Combine(folder, "give");
-        File.WriteAllText(program, """
+        Executable.Write(program, """
             #!/bin/sh
             printf '%s' "$KUBERNETES_EXEC_INFO" > "$(dirname "$0")/information"
             printf '{"apiVersion": "client.authentication.k8s.io/v1", "status": {"token": "%s|%s|%s"}}' "$1" "$2" "$REGION"
             """);
-        File.SetUnixFileMode(program, UnixFileMode.UserRead | UnixFileMode.UserWrite | UnixFileMode.UserExecute);
 
         var connection = Connect("tls-server-name: near", """
             exec:

@@ -23,11 +23,7 @@ internal abstract class Cgroup : IDisposable
         // The process joins before the program starts, because a runtime reads its limit only then.
         scripts = Directory.CreateTempSubdirectory("paxos-limit-");
         Program = Path.Combine(scripts.FullName, Path.GetFileName(program));
-        File.WriteAllText(Program, $"#!/bin/sh\necho $$ > {Quote($"{group}/cgroup.procs")} && exec {Quote(program)} \"$@\"\n");
-        if (OperatingSystem.IsLinux())
-        {
-            File.SetUnixFileMode(Program, UnixFileMode.UserRead | UnixFileMode.UserExecute);
-        }
+        Executable.Write(Program, $"#!/bin/sh\necho $$ > {Quote($"{group}/cgroup.procs")} && exec {Quote(program)} \"$@\"\n");
     }
 
     /// <summary>Becomes the given program within the limit, and takes the same arguments.</summary>

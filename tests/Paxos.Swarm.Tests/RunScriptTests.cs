@@ -68,13 +68,7 @@ public sealed class RunScriptTests : IDisposable
             "bash", ["-c", "set -euo pipefail; source build/image.sh; check_image_is_everywhere \"$@\"", "bash", engine, image]));
     }
 
-    private string Engine(string script)
-    {
-        var file = Path.Combine(folder.FullName, "docker");
-        File.WriteAllText(file, "#!/bin/sh\n" + script + "\n");
-        File.SetUnixFileMode(file, UnixFileMode.UserRead | UnixFileMode.UserExecute);
-        return file;
-    }
+    private string Engine(string script) => Executable.Write(Path.Combine(folder.FullName, "docker"), $"#!/bin/sh\n{script}\n");
 
     private static Task<(int ExitCode, string Error)> RunAsync(string docker, params string[] arguments) =>
         RunAsync(new ProcessStartInfo(Path.Combine(Repository.Root, "run.sh"), ["swarm", .. arguments])

@@ -59,13 +59,7 @@ internal static class StubNode
 
     /// <summary>Writes the program into <paramref name="folder"/>.</summary>
     /// <returns>Its path.</returns>
-    public static string Write(string folder)
-    {
-        var path = Path.Combine(folder, "paxos-node");
-        File.WriteAllText(path, Script.ReplaceLineEndings("\n"));
-        File.SetUnixFileMode(path, UnixFileMode.UserRead | UnixFileMode.UserWrite | UnixFileMode.UserExecute);
-        return path;
-    }
+    public static string Write(string folder) => Executable.Write(Path.Combine(folder, "paxos-node"), Script.ReplaceLineEndings("\n"));
 
     /// <summary>Says how the node <paramref name="name"/> behaves from its next start on.</summary>
     public static void SetBehaviour(string folder, string name, string behaviour) =>

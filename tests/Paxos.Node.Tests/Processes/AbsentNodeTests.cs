@@ -87,8 +87,7 @@ public sealed class AbsentNodeTests
         var cluster = new ProcessCluster(
             NodeUnderTest.Path, new ClusterShape(1, 3, 2, 1), "journalSegmentMebibytes: 8", "snapshotMebibytes: 8");
         var limited = Path.Combine(Path.GetDirectoryName(cluster["acceptor1"].SettingsFile)!, "limited-node");
-        await File.WriteAllTextAsync(limited, $"#!/bin/sh\nDOTNET_GCHeapHardLimit={HeapBytes:x} exec '{NodeUnderTest.Path}' \"$@\"\n");
-        File.SetUnixFileMode(limited, UnixFileMode.UserRead | UnixFileMode.UserExecute);
+        Executable.Write(limited, $"#!/bin/sh\nDOTNET_GCHeapHardLimit={HeapBytes:x} exec '{NodeUnderTest.Path}' \"$@\"\n");
         cluster.Of("acceptor").Concat(cluster.Of("proposer")).ToList().ForEach(node => node.Program = limited);
         cluster.StartMissing();
         await cluster.UntilReadyAsync();

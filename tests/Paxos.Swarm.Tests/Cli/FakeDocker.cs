@@ -92,8 +92,7 @@ internal sealed class FakeDocker : IDisposable
     /// <summary>An engine that manages a swarm of one and runs nothing.</summary>
     public FakeDocker()
     {
-        File.WriteAllText(Program, Script);
-        File.SetUnixFileMode(Program, UnixFileMode.UserRead | UnixFileMode.UserExecute);
+        Executable.Write(Program, Script);
         Write("swarm", """{"LocalNodeState":"active","ControlAvailable":true,"NodeID":"host1id"}""");
         WriteHosts(Host("host1id", "host1"));
         Write("network", "{}");

@@ -23,7 +23,8 @@ public sealed class UpgradeCommandTests : IDisposable
 
         var outcome = await UpgradeAsync(New);
 
-        Assert.Equal((0, $"Upgraded 10 nodes to {New}.\n"), (outcome.ExitCode, outcome.Output));
+        Assert.True(outcome.ExitCode == 0, outcome.Error);
+        Assert.Equal($"Upgraded 10 nodes to {New}.\n", outcome.Output);
         Assert.Equal(
             ["learner1", "learner2", "acceptor1", "acceptor2", "acceptor3", "proposer2", "proposer3", "proposer1", "client1", "client2"],
             docker.Updated);
