@@ -58,6 +58,13 @@ no_file_stays_in_container() {
     && without_sdk ./paxosctl snapshot save kept.db && [[ -s $work/alone/kept.db ]]
 }
 
+context_has_only_sources() {
+  local image container files
+  image=$(printf 'FROM scratch\nCOPY . /\n' | docker build --quiet --file - "$work/alone") \
+    && container=$(docker create "$image" none) && files=$(docker export "$container" | tar --list) && docker rm "$container" \
+    && grep -qx build/publish.proj <<< "$files" && ! grep -E '\.(db|key)$' <<< "$files"
+}
+
 application_is_elected() {
   without_sdk ./run.sh swarm -f swarm/orders.yaml \
     && without_sdk docker stack deploy --resolve-image never --compose-file swarm/application.yml checkout \
@@ -86,6 +93,7 @@ test_docker_alone() {
   check "with Docker alone, ./run.sh swarm starts the ten nodes, and ./paxosctl writes and reads" swarm_needs_only_docker
   check "it admits its owner from any folder and no stranger, and Git sees none of its keys" default_stack_is_closed
   check "a snapshot is saved where the host has it, or not at all" no_file_stays_in_container
+  check "neither that snapshot nor a key enters the build of the next image" context_has_only_sources
   docker stack rm paxos > /dev/null 2>&1
   check "an application on a stack's own network logs in and is elected" application_is_elected
   check "that store publishes no port, and admits only its users to their keys" store_is_private
