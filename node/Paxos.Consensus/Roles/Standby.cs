@@ -33,6 +33,9 @@ internal sealed class Standby(Proposer proposer, Instant campaignFrom) : Propose
     // The id of the current pre-election; 0 if none is running.
     private ulong nonce;
 
+    // The highest ballot that was known when the nonce was drawn.
+    private Ballot nonceBallot;
+
     // Equals nonce if the leader requested that pre-election, to transfer its leadership.
     private ulong nominationNonce;
 
@@ -231,7 +234,11 @@ internal sealed class Standby(Proposer proposer, Instant campaignFrom) : Propose
     private void StartPreElection(string reason)
     {
         // Until a leader is heard again the nonce stays, so that late grants count (rule Q1 in protocol.md).
-        nonce = nonce != 0 ? nonce : Proposer.Random.NextBits() | 1;
+        if (nonce == 0)
+        {
+            DrawNonce();
+        }
+
         nominationNonce = 0;
         grants.Clear();
         preElectionStartedAt = Proposer.Now;
@@ -240,14 +247,32 @@ internal sealed class Standby(Proposer proposer, Instant campaignFrom) : Propose
         Proposer.RequestProgress();
     }
 
+    private void DrawNonce()
+    {
+        nonce = Proposer.Random.NextBits() | 1;
+        nonceBallot = Proposer.HighestBallot;
+    }
+
     private void OnPreElectionResponse(PreElectionResponse response)
     {
         // A rejection counts too: it names the ballot to beat.
         Proposer.RecordBallot(response.Promised);
-        if (nonce != 0 && response.Nonce == nonce && response.Granted)
+        if (nonce == 0 || response.Nonce != nonce)
+        {
+            return;
+        }
+
+        if (response.Granted)
         {
             grants.Add(response.Acceptor);
             CountGrants();
+        }
+        else if (response.Promised > nonceBallot)
+        {
+            // Another proposer may have won meanwhile. Grants from before that would depose it, so the acceptors are asked again.
+            DrawNonce();
+            grants.Clear();
+            Proposer.SendToAcceptors(Proposer.Configurations!.Acceptors, new PreElectionRequest(nonce, Proposer.Owner));
         }
     }
 

@@ -49,8 +49,9 @@ public sealed class ProposerTests : ProposerFixture
         var proposer = Ready();
         var request = Campaign(proposer);
         proposer.Receive(AcceptorNode(2), new PreElectionResponse(request.Nonce, Disks[2], false, Round(41)));
-        Grant(proposer, request, 0);
-        Grant(proposer, request, 1);
+        var repeated = proposer.Sent<PreElectionRequest>()[0];
+        Grant(proposer, repeated, 0);
+        Grant(proposer, repeated, 1);
 
         Assert.Equal(42UL, proposer.Sent<Prepare>()[0].Ballot.Round);
     }

@@ -41,6 +41,27 @@ public sealed class SlowElectionTests : ProposerFixture
         Assert.Equal(ProposerActivity.Preparing, proposer.Activity);
     }
 
+    [Theory]
+    [Trait("Rule", "Q5")]
+    [InlineData(1UL, ProposerActivity.Preparing)]
+    [InlineData(2UL, ProposerActivity.Standby)]
+    public void Late_grants_do_not_count_once_a_refusal_shows_a_newer_leader(ulong refusedFor, ProposerActivity expected)
+    {
+        var proposer = Ready();
+        proposer.Receive(Other, new Heartbeat(Round(1), default));
+        proposer.Receive(NodeId.Host, new LinkLost(Other.Name));
+        var first = Campaign(proposer);
+        proposer.Receive(AcceptorNode(2), new PreElectionResponse(first.Nonce, Disks[2], Granted: false, Round(refusedFor)));
+        var second = Campaign(proposer);
+
+        Grant(proposer, second, 0);
+        Grant(proposer, first, 1);
+
+        Assert.Equal(expected, proposer.Activity);
+        Grant(proposer, second, 1);
+        Assert.Equal(ProposerActivity.Preparing, proposer.Activity);
+    }
+
     [Fact]
     public void Grants_that_no_pre_election_has_asked_for_do_not_count()
     {
