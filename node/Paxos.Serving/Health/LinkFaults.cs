@@ -25,8 +25,8 @@ internal static class LinkFaults
     /// </summary>
     public static int CountSpare(ClusterFacts facts, IReadOnlyList<RoleAvailability> roles)
     {
-        // A node with several broken links responds to no indirect probe either, and shows only by its failing calls.
-        var lost = facts.FindReporters(NodeCondition.NotServing).ToList();
+        // A node with several broken links responds to no indirect probe either. It shows only by failing calls, or by missing the leader.
+        var lost = facts.FindReporters(health => health.Has(NodeCondition.NotServing) || health.Has(NodeCondition.NoLeader)).ToList();
         foreach (var (one, other) in Find(facts).Where(CarriesCalls))
         {
             if (!lost.Contains(one) && !lost.Contains(other))

@@ -27,6 +27,13 @@ public sealed class AssessmentTests
         Assert.Contains("no cause is known", it.Cluster.Sentence, StringComparison.Ordinal);
     }
 
+    [Theory]
+    [Trait("Rule", "J3")]
+    [InlineData("", 1)]
+    [InlineData("NoLeader", 0)]
+    public void A_node_that_does_not_hear_the_leader_is_no_spare(string condition, int mayFail) =>
+        Assert.Equal(mayFail, Assess(new(Succeeds, Succeeds), "", "", condition).Cluster.MayFail);
+
     [Fact]
     [Trait("Rule", "J1")]
     public void Calls_that_succeed_overrule_gossip() =>

@@ -120,7 +120,12 @@ internal sealed class ClusterSite : Site
         World.Applied += _ => backup.RaiseVersion(version);
         World.StartAll();
         AwaitOpen();
-        region.RunUntil($"the state of {Name}", 30, () => Nodes.TrueForAll(node => node.Mode is { Closure: null, IsAskingPartner: false }));
+
+        // A closure that is not pending belongs to the stored state, and may last until the owner acts.
+        region.RunUntil(
+            $"the state of {Name}",
+            30,
+            () => Nodes.TrueForAll(node => node.Mode is { Closure: null or { IsPending: false }, IsAskingPartner: false }));
         IsStopped = wasStopped;
     }
 
