@@ -86,6 +86,6 @@ public sealed class FlushTests
     private void AssertAllWasFlushedInTime()
     {
         Assert.InRange(unflushed.FlushedBytes, Keys * ValueBytes, long.MaxValue);
-        Assert.Equal(0, unflushed.Waits);
+        Assert.True(unflushed.Waits.IsEmpty, unflushed.Waits.FirstOrDefault());
     }
 }

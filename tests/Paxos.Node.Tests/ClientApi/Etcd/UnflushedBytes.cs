@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using System.IO.Pipelines;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Hosting;
@@ -6,16 +7,20 @@ using Microsoft.AspNetCore.Http.Features;
 
 namespace Paxos.Node.Tests.ClientApi.Etcd;
 
-/// <summary>Counts how often a call gives up its thread while the web server holds bytes of it that are not flushed.</summary>
+/// <summary>Records where a call gives up its thread while the web server holds bytes of it that are not flushed.</summary>
 internal sealed class UnflushedBytes : IStartupFilter
 {
     // The handler runs whenever a thread enters or leaves the flow of a call, and so at each await that waits.
-    private static readonly AsyncLocal<Body?> Current = new(change => change.PreviousValue?.OnLeft());
+    private static readonly AsyncLocal<Body?> Current = new(change =>
+    {
+        change.PreviousValue?.OnLeft();
+        change.CurrentValue?.OnEntered();
+    });
 
-    private int waits;
     private long flushedBytes;
 
-    public int Waits => waits;
+    /// <summary>The stack trace of each such wait.</summary>
+    public ConcurrentQueue<string> Waits { get; } = new();
 
     public long FlushedBytes => Interlocked.Read(ref flushedBytes);
 
@@ -39,17 +44,21 @@ internal sealed class UnflushedBytes : IStartupFilter
     private sealed class Body(UnflushedBytes owner, IHttpResponseBodyFeature inner) : PipeWriter, IHttpResponseBodyFeature
     {
         private int unflushedBytes;
+        private int threadsInCall;
         private Thread? writingThread;
 
         public Stream Stream => inner.Stream;
 
         public PipeWriter Writer => this;
 
+        public void OnEntered() => Interlocked.Increment(ref threadsInCall);
+
         public void OnLeft()
         {
+            Interlocked.Decrement(ref threadsInCall);
             if (writingThread == Thread.CurrentThread)
             {
-                Interlocked.Increment(ref owner.waits);
+                owner.Waits.Enqueue(Environment.StackTrace);
             }
         }
 
@@ -63,7 +72,10 @@ internal sealed class UnflushedBytes : IStartupFilter
         public override void Advance(int bytes)
         {
             unflushedBytes += bytes;
-            writingThread = Thread.CurrentThread;
+
+            // A method can resume and end on this thread before its caller has reached its await on another. This thread then leaves
+            // although the call does not wait, so only a thread that is alone in the call is judged.
+            writingThread = Volatile.Read(ref threadsInCall) == 1 ? Thread.CurrentThread : null;
             inner.Writer.Advance(bytes);
         }
 
