@@ -10,6 +10,8 @@ namespace Paxos.Simulator.Mutations;
 /// </summary>
 internal sealed class MutationGate(TextWriter output, TextWriter progress)
 {
+    private const int SeedsPerReport = 50;
+
     private readonly Stopwatch watch = Stopwatch.StartNew();
     private int caught;
     private int survived;
@@ -26,19 +28,26 @@ internal sealed class MutationGate(TextWriter output, TextWriter progress)
     }
 
     // Seed N that finds it shows that N seeds are enough, as well as all those before it would.
-    private static Verdict Hunt(string name, IReadOnlyDictionary<string, ulong> known, int seeds)
+    private Verdict Hunt(string name, IReadOnlyDictionary<string, ulong> known, int seeds)
     {
         var watch = Stopwatch.StartNew();
         var first = known.TryGetValue(name, out var caughtBy) && caughtBy % Preset.Seeds <= (ulong)seeds ? new[] { caughtBy } : [];
 
         // The preset that found it once is searched first.
         var offsets = Preset.All.OrderBy(preset => preset != Preset.Of(caughtBy)).Select(preset => preset.FirstSeed - 1);
+        var tried = 0;
         foreach (var seed in first.Concat(offsets.SelectMany(offset => Enumerable.Range(1, seeds).Select(it => offset + (ulong)it))))
         {
             var result = SeedRun.Run(seed, RunOptions.Whole with { Mutation = name });
             if (!result.HasPassed)
             {
                 return new Verdict(name, (int)seed, result, SeedRun.Run(seed), watch.Elapsed);
+            }
+
+            // Verdicts are printed in order, so a long search holds back all later ones.
+            if (++tried % SeedsPerReport == 0)
+            {
+                progress.WriteLine($"{name} is not found yet: {tried} seeds tried, the last was {seed}");
             }
         }
 
