@@ -204,7 +204,8 @@ public sealed class AdminRelayTests
         public override async Task<GetStatusResponse> GetStatus(GetStatusRequest request, ServerCallContext context)
         {
             await Task.Delay(Delay, context.CancellationToken);
-            return new() { Json = Delay > TimeSpan.Zero ? """{"clientUrls":["http://far:2379"]}""" : """{"name":"acceptor1"}""" };
+            var distant = StatusSamples.Everything with { ClientUrls = ["http://far:2379"] };
+            return new() { Json = Delay > TimeSpan.Zero ? distant.ToJson() : """{"name":"acceptor1"}""" };
         }
 
         public override Task<HandOverResponse> HandOver(HandOverRequest request, ServerCallContext context) => request.Pin
