@@ -43,11 +43,14 @@ internal sealed class WriteWeigher(IWeighingHost host)
     /// <summary>The ids of questions begin here, far above those of the host's requests.</summary>
     public const ulong FirstId = 1UL << 63;
 
-    // Each unweighed write is charged a share of this. The least share limits the harm of totals that have just become wrong. The greatest
-    // lets two locks pass beside each other in a store of any size.
+    // Each unweighed write is charged a share of this. The least share limits the harm of a value that is larger than the totals say. The
+    // greatest lets two locks pass beside each other in a store of any size.
     private const long UnweighedVisitsMax = 128 * WorkBudget.UsualVisits;
     private const long ShareMin = UnweighedVisitsMax / 256;
     private const long ShareMax = UnweighedVisitsMax / 2;
+
+    // As fast as a learner writes. Any client node may have filled the store since the totals came.
+    private const long NewKeysPerMillisecond = WorkBudget.UsualVisits / WorkBudget.VisitsPerWrite;
 
     private const long SampleMilliseconds = 100;
     private const long TotalsMilliseconds = 250;
@@ -80,6 +83,10 @@ internal sealed class WriteWeigher(IWeighingHost host)
     public int Count { get; private set; }
 
     private bool HasTotals => totalsAt is { } at && host.Now.Since(at) < TotalsMilliseconds + host.RoundTrip;
+
+    private StoreTotals WorstTotals => HasTotals
+        ? totals with { Keys = totals.Keys + (NewKeysPerMillisecond * host.Now.Since(totalsAt!.Value)) }
+        : StoreTotals.Largest;
 
     /// <summary>Submits a write or refuses it, at once or when the learner has answered.</summary>
     public void Add(ClientRequest write, Instant deadline)
@@ -209,7 +216,7 @@ internal sealed class WriteWeigher(IWeighingHost host)
 
     private bool TryTakeShare(ClientRequest write, Operation operation)
     {
-        var worst = WriteWork.Estimate(operation, HasTotals ? totals : StoreTotals.Largest);
+        var worst = WriteWork.Estimate(operation, WorstTotals);
         var share = Math.Clamp(worst, ShareMin, ShareMax);
         var isSuspect = !host.Now.HasReached(waryUntil) && worst > WorkLimits.FindAllowance(write.Operation.Length, queuedVisits: 0);
         if (write.Visits > 0 || isSuspect || unweighedVisits + share > UnweighedVisitsMax)

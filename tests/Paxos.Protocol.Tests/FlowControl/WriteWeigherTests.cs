@@ -3,6 +3,7 @@ using Paxos.Serving.FlowControl;
 using Paxos.Serving.Messages;
 using Paxos.Store;
 using Paxos.Store.Codecs;
+using Paxos.Store.Engine;
 using Paxos.Store.Work;
 using static Paxos.Testing.Store.StoreTexts;
 
@@ -50,6 +51,38 @@ public sealed class WriteWeigherTests
         Assert.Equal((3, 1), (host.Submitted.Count, host.Questions.Count));
         Answer(visits: 400_000);
         Assert.Equal(Enumerable.Repeat((ClientResponseKind.Heavy, 400_000L), 98), host.Refused);
+    }
+
+    // Another client node may have filled the store, so nothing that passes here tells of it.
+    [Theory]
+    [InlineData(20, 10_000)]
+    [InlineData(100, 40_000)]
+    [InlineData(240, 100_000)]
+    public void A_store_that_was_filled_since_its_totals_came_gets_little_unweighed_work(long milliseconds, long keys)
+    {
+        Add(Lock);
+        Answer(visits: 0, Small with { Keys = 0 });
+        weigher.OnEnded(host.Submitted[0], reportedVisits: 0);
+        host.Submitted.Clear();
+        host.Now = host.Now.Plus(milliseconds);
+
+        Add(Lock, count: 400);
+
+        var visits = host.Submitted.Count * WriteWork.Estimate(Lock, Small with { Keys = keys });
+        Assert.InRange(visits / WorkBudget.UsualVisits, 1, 128);
+    }
+
+    [Fact]
+    public void Many_locks_need_no_question_in_a_small_store_whose_totals_are_new()
+    {
+        Add(Lock);
+        Answer(visits: 0, Small with { Keys = 100 });
+        weigher.OnEnded(host.Submitted[0], reportedVisits: 0);
+        host.Now = host.Now.Plus(5);
+
+        Add(Lock, count: 100);
+
+        Assert.Equal((101, 0), (host.Submitted.Count, host.Questions.Count));
     }
 
     [Fact]
