@@ -21,6 +21,12 @@ public sealed record ViewLimits(long ViewBytes, long StoreBytes)
     /// <summary>The maximum number of queries queued or running on the worker. More are dropped, and their client nodes retry.</summary>
     public const int WorkMax = 1_024;
 
+    /// <summary>
+    /// While the sorts by value on the worker cover so many bytes, about a second of work, a further one is dropped, and its client node
+    /// retries. Otherwise they would share the worker until each had timed out, and other large reads with them.
+    /// </summary>
+    public const long SortedValueBytesMax = 512 << 20;
+
     /// <summary>The keys and changes that a read may visit in the event loop: a tenth of a millisecond.</summary>
     public const int LoopStepsMax = 1_000;
 

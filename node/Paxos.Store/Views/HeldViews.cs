@@ -12,6 +12,9 @@ internal sealed record HeldView(ulong Id, NodeId Client, StoreView View, ViewRea
 
     /// <summary>Whether it is the state before a compaction, which is held for all watches.</summary>
     public bool IsRetained { get; init; }
+
+    /// <summary>The bytes of the ranges that it sorts by value.</summary>
+    public long SortedValueBytes { get; init; }
 }
 
 /// <summary>

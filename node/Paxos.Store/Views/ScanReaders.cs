@@ -34,6 +34,9 @@ public abstract class ScanReader
 /// <summary>Scans the keys of a range. In key order it buffers nothing, and a cursor is the id of any version of the key.</summary>
 internal sealed class RangeScanReader(StoreView view, RangeOperation range, int laterChanges) : ScanReader
 {
+    // Sorting by value reads each value, perhaps from a disk. So many bytes count as one more step, which keeps a job short.
+    private const int SortedBytesPerStep = 1 << 10;
+
     private readonly KeyRange keys = new(range.Key, range.RangeEnd);
     private readonly KeyCounter counter = new(view.Keys, view.Changes);
 
@@ -115,6 +118,10 @@ internal sealed class RangeScanReader(StoreView view, RangeOperation range, int 
             if (history.TryReadAt(revision, out var version) && RangeReader.IsWanted(range, version))
             {
                 sorter.Add(history, revision, version);
+                for (var steps = range.SortBy == KeyField.Value ? version.Value.Length / SortedBytesPerStep : 0; steps > 0; steps--)
+                {
+                    yield return default;
+                }
             }
 
             yield return default;

@@ -23,6 +23,7 @@ public sealed class ViewTable(ViewLimits limits, Prng random)
 
     private readonly HeldViews views = new(limits);
     private readonly HashSet<ViewQuery> queriesInFlight = [];
+    private readonly List<(ViewQuery Query, long Bytes)> valueSortsInFlight = [];
     private ViewQuery? hashInFlight;
 
     /// <summary>How many views are open.</summary>
@@ -125,7 +126,7 @@ public sealed class ViewTable(ViewLimits limits, Prng random)
         }
 
         views.AttachStore(store, now);
-        return Open(query, store.Snapshot(), new([LeaseScanReader.ScanOf(result)], ViewLimits.UsualSliceBytes), result, now);
+        return Open(store, query, store.Snapshot(), new([LeaseScanReader.ScanOf(result)], ViewLimits.UsualSliceBytes), result, now);
     }
 
     /// <summary>Records that work has ended.</summary>
@@ -139,6 +140,7 @@ public sealed class ViewTable(ViewLimits limits, Prng random)
 
         done.Finish?.Invoke();
         queriesInFlight.Remove(done.Query);
+        valueSortsInFlight.RemoveAll(sort => sort.Query == done.Query);
         hashInFlight = hashInFlight == done.Query ? null : hashInFlight;
     }
 
@@ -233,7 +235,7 @@ public sealed class ViewTable(ViewLimits limits, Prng random)
         var scans = new CutAnswer(read.Read, outline, store.Revision).Scans;
         return scans.Count == 0
             ? (result, null)
-            : Open(query, store.Snapshot(), new OpenViewOperation(scans, read.SliceBytes), outline, now);
+            : Open(store, query, store.Snapshot(), new OpenViewOperation(scans, read.SliceBytes), outline, now);
     }
 
     // For a transaction whose comparisons alone are too long for the event loop.
@@ -268,14 +270,22 @@ public sealed class ViewTable(ViewLimits limits, Prng random)
 
         var revisionError = store.Current().CheckRevisions(open.Scans);
         var view = revisionError is null ? store.Snapshot() : views.FindCovering(open.Scans);
-        return view is null ? (revisionError, null) : Open(query, view, open, outline: null, now);
+        return view is null ? (revisionError, null) : Open(store, query, view, open, outline: null, now);
 
         static bool IsFailure(FailedResult? failure) => failure is not null;
     }
 
     private (OperationResult?, ViewWork?) Open(
-        ViewQuery query, StoreView view, OpenViewOperation open, OperationResult? outline, Instant now)
+        KeyValueStore store, ViewQuery query, StoreView view, OpenViewOperation open, OperationResult? outline, Instant now)
     {
+        var valueBytes = open.Scans.Sum(scan => scan.Source is RangeOperation { SortBy: KeyField.Value, HasCountOnly: false } range
+            ? store.Sizes.Measure(new(range.Key, range.RangeEnd), range.Revision).Bytes
+            : 0);
+        if (valueBytes > 0 && valueSortsInFlight.Sum(sort => sort.Bytes) >= ViewLimits.SortedValueBytesMax)
+        {
+            return default;
+        }
+
         var reader = new ViewReader([.. open.Scans.Select(scan => (view, scan))], open.SliceBytes);
         if (reader.SortBytes > Math.Max(0, views.FreeSortBytes))
         {
@@ -285,10 +295,19 @@ public sealed class ViewTable(ViewLimits limits, Prng random)
                 + "Try again later, give a limit, or raise the learner's memory."), null);
         }
 
-        var held = new HeldView(random.NextBits() | 1, query.Client, view, reader) { UsedAt = now };
+        var held = new HeldView(random.NextBits() | 1, query.Client, view, reader) { UsedAt = now, SortedValueBytes = valueBytes };
         views.Add(held);
-        var unmeasuredResult = new ViewResult(held.Id, view.Revision, []) { Outline = outline };
-        return (null, ViewWork.Measure(query, reader, unmeasuredResult, ViewLimits.OpeningSteps));
+        return (null, Measure(query, held, outline, ViewLimits.OpeningSteps));
+    }
+
+    private ViewWork Measure(ViewQuery query, HeldView held, OperationResult? outline, int steps)
+    {
+        if (held.SortedValueBytes > 0)
+        {
+            valueSortsInFlight.Add((query, held.SortedValueBytes));
+        }
+
+        return ViewWork.Measure(query, held.Reader!, new(held.Id, held.View.Revision, []) { Outline = outline }, steps);
     }
 
     private (OperationResult?, ViewWork?) ServeOpenView(ViewQuery query, ViewStep step, Instant now)
@@ -304,7 +323,7 @@ public sealed class ViewTable(ViewLimits limits, Prng random)
             case ReadSliceOperation slice:
                 return (null, ViewWork.ReadSlice(query, held.Reader!, slice.Index) with { View = held.Id });
             case MeasureViewOperation:
-                return (null, ViewWork.Measure(query, held.Reader!, new(held.Id, held.View.Revision, []), ViewLimits.MeasuringSteps));
+                return (null, Measure(query, held, outline: null, ViewLimits.MeasuringSteps));
             default:
                 views.Remove(held);
                 return (ViewClosedError, null);

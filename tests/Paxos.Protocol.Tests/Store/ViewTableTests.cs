@@ -162,6 +162,36 @@ public sealed class ViewTableTests
     }
 
     [Fact]
+    public void Sorts_of_many_value_bytes_take_turns_while_other_reads_pass()
+    {
+        Fill(keys: 100, valueBytes: 1_000_000);
+        var sorted = Bounded(All with { SortBy = KeyField.Value, Limit = 1 });
+        ViewWork? Begin(ViewOperation read) => views.Serve(store, new ViewQuery(Client, ++lastRequest), null, read, now).Work;
+
+        var begun = Enumerable.Range(0, 1_000).Select(_ => Begin(sorted)).OfType<ViewWork>().ToList();
+
+        Assert.InRange(begun.Count, 1, 8);
+        Assert.Equal(begun.Count, views.Count);
+        Assert.NotNull(Begin(Bounded(All)));
+        views.OnDone(begun[0].Run());
+        Assert.NotNull(Begin(sorted));
+    }
+
+    [Fact]
+    public void A_sort_of_few_large_values_is_measured_in_several_steps()
+    {
+        Fill(keys: 100, valueBytes: 1_000_000);
+        var head = (ViewResult)Ask(Bounded(All with { SortBy = KeyField.Value, Limit = 1 }));
+        var steps = 1;
+        for (; head.Sizes.Count == 0; steps++)
+        {
+            head = (ViewResult)Ask(new MeasureViewOperation(head.View));
+        }
+
+        Assert.InRange(steps, 3, 10);
+    }
+
+    [Fact]
     [Trait("Rule", "U1")]
     public void A_view_opens_only_for_a_caller_with_the_right_and_serves_only_its_client_node()
     {
