@@ -128,7 +128,8 @@ public sealed class FeederContext(FeederOptions options)
 
         WaitSeenAt = State.AwaitsPartner ? WaitSeenAt : Now;
         PartnerSeenAt = IsPaired ? PartnerSeenAt : Now;
-        HasAskedPartner |= !PairRules.IsPaired(result.State, HasSetting);
+        HasAskedPartner |= !PairRules.IsPaired(result.State, HasSetting)
+            && (result.IsBlank || !PairRules.MustAskFirst(result.State, HasSetting));
         HasSeenReport |= Known is not null && result.State.Report != State.Report;
         ReportedAt = State.IsReplica && result.State.Report == State.Report ? ReportedAt : Now;
         if (result.State.Sequence > State.Sequence)

@@ -72,12 +72,15 @@ internal static class PairRules
 
     /// <summary>Rule 3: whether a primary waits after all its nodes were down.</summary>
     /// <param name="hasSetting">A record of version 0.8 may be long outdated, so it counts only beside <c>replica-of</c>.</param>
-    public static bool IsPaired(ReplicaState state, bool hasSetting)
-    {
-        var mayNameEtcd = state is { SourceId: not 0, Report.Kind: SourceKind.Etcd };
-        return !state.IsReplica && (state.Partner is not null
-            || (hasSetting && state.Standbys.Any(it => it.ClusterId != 0 && (it.Url.Length > 0 || !mayNameEtcd))));
-    }
+    public static bool IsPaired(ReplicaState state, bool hasSetting) => !state.IsReplica && (state.Partner is not null
+        || (hasSetting && state.Standbys.Any(it => it.ClusterId != 0 && (it.Url.Length > 0 || !MayNameEtcd(state)))));
+
+    /// <summary>
+    /// Rule 3 without a record, which a failover at the cluster version 0.8 does not leave: whether a primary calls <c>replica-of</c> once
+    /// before it writes after all its nodes were down.
+    /// </summary>
+    public static bool MustAskFirst(ReplicaState state, bool hasSetting) =>
+        hasSetting && state is { IsReplica: false, History.Last: not null } && !MayNameEtcd(state);
 
     /// <summary>Rule 4: whether a primary with <c>replica-of</c> must stop.</summary>
     /// <param name="reached">The clusters that respond at the URLs of the setting.</param>
@@ -94,6 +97,8 @@ internal static class PairRules
     /// <summary>Whether a record of the partner lacks something that the other cluster has told.</summary>
     public static bool IsOutdated(Partner? record, SourceProbe other) =>
         record?.ClusterId != other.ClusterId || (record.Name.Length == 0 && other.Name.Length > 0);
+
+    private static bool MayNameEtcd(ReplicaState state) => state is { SourceId: not 0, Report.Kind: SourceKind.Etcd };
 
     // If both stopped for each other, a restored copy at the standby's address would stop the production.
     private static bool HoldsTerm(ReplicaState state) => !state.IsDetached && (state.History.Last is not null || state.SourceId != 0);

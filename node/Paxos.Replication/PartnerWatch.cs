@@ -42,6 +42,8 @@ internal sealed class PartnerWatch(FeederContext context) : FeederRoutine(contex
             }
         }
 
+        // A cluster that knows no partner waits for none that is silent. One that knows its partner has logged a wait instead.
+        Context.HasAskedPartner |= !Context.IsPaired;
         var isSlow = probes.TrueForAll(probe => probe.Failure is { } failure
             ? failure.NeedsLogin || failure.Condition == ReplicaCondition.SourceIsSelf
             : probe.Result.Kind == SourceKind.Etcd);

@@ -127,6 +127,18 @@ public sealed class PairRulesTests
         Assert.Equal(isPaired, PairRules.IsPaired(state, hasSetting));
     }
 
+    [Theory]
+    [Trait("Rule", "Y12")]
+    [InlineData(false, SourceKind.Paxos, false)]
+    [InlineData(true, SourceKind.Paxos, true)]
+    [InlineData(true, SourceKind.Etcd, false)]
+    public void A_promoted_cluster_without_a_record_asks_before_it_writes(bool hasSetting, SourceKind former, bool asks)
+    {
+        var state = Primary with { Partner = null, SourceId = Other, Report = new() { Kind = former } };
+
+        Assert.Equal((false, asks), (PairRules.IsPaired(state, hasSetting), PairRules.MustAskFirst(state, hasSetting)));
+    }
+
     [Fact]
     [Trait("Rule", "Y14")]
     public void A_restored_cluster_yields_to_a_primary_and_stops_none()

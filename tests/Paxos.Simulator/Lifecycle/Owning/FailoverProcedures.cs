@@ -86,7 +86,7 @@ internal sealed class FailoverProcedures(Fleet fleet, Habits habits, ReplicaProc
         standby.Successor = old;
         fleet.Start(standby.Site, Naming(standby, old));
 
-        // A cluster that was promoted beside the older version has recorded no partner, and does not wait.
+        // A cluster that was promoted beside the older version has recorded no partner, and does not wait for a silent one.
         if (standby.Partner == old && habits.Chance(0.5))
         {
             BootBoth(old, standby);
