@@ -88,7 +88,7 @@ public sealed class FeederContext(FeederOptions options)
 
     public bool HasSetting => options.Source.Length > 0;
 
-    public bool IsPaired => PairRules.IsPaired(State, HasSetting);
+    public bool IsPaired => PairRules.IsPaired(State, options.Source);
 
     /// <summary>This cluster as another one sees it. It must have been read.</summary>
     public SourceProbe Self => SourceProbe.Of(ClusterId, urls: "", Known!) with { Name = options.ClusterName };
@@ -128,8 +128,8 @@ public sealed class FeederContext(FeederOptions options)
 
         WaitSeenAt = State.AwaitsPartner ? WaitSeenAt : Now;
         PartnerSeenAt = IsPaired ? PartnerSeenAt : Now;
-        HasAskedPartner |= !PairRules.IsPaired(result.State, HasSetting)
-            && (result.IsBlank || !PairRules.MustAskFirst(result.State, HasSetting));
+        HasAskedPartner |= !PairRules.IsPaired(result.State, options.Source)
+            && (result.IsBlank || !PairRules.MustAskFirst(result.State, options.Source));
         HasSeenReport |= Known is not null && result.State.Report != State.Report;
         ReportedAt = State.IsReplica && result.State.Report == State.Report ? ReportedAt : Now;
         if (result.State.Sequence > State.Sequence)

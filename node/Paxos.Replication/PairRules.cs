@@ -71,16 +71,16 @@ internal static class PairRules
         !NamesPartner(source) || source.Replica.IsReplica || source.Replica.Partner?.ClusterId == standbyId;
 
     /// <summary>Rule 3: whether a primary waits after all its nodes were down.</summary>
-    /// <param name="hasSetting">A record of version 0.8 may be long outdated, so it counts only beside <c>replica-of</c>.</param>
-    public static bool IsPaired(ReplicaState state, bool hasSetting) => !state.IsReplica && (state.Partner is not null
-        || (hasSetting && state.Standbys.Any(it => it.ClusterId != 0 && (it.Url.Length > 0 || !MayNameEtcd(state)))));
+    /// <param name="setting">That of <c>replica-of</c>. A record of version 0.8 may be outdated, and counts only beside it.</param>
+    public static bool IsPaired(ReplicaState state, string setting) => !state.IsReplica && (state.Partner is not null
+        || (setting.Length > 0 && state.Standbys.Any(it => it.ClusterId != 0 && (it.Url.Length > 0 || !NamesFormerEtcd(state, setting)))));
 
     /// <summary>
     /// Rule 3 without a record, which a failover at the cluster version 0.8 does not leave: whether a primary calls <c>replica-of</c> once
     /// before it writes after all its nodes were down.
     /// </summary>
-    public static bool MustAskFirst(ReplicaState state, bool hasSetting) =>
-        hasSetting && state is { IsReplica: false, History.Last: not null } && !MayNameEtcd(state);
+    public static bool MustAskFirst(ReplicaState state, string setting) =>
+        setting.Length > 0 && state is { IsReplica: false, History.Last: not null } && !NamesFormerEtcd(state, setting);
 
     /// <summary>Rule 4: whether a primary with <c>replica-of</c> must stop.</summary>
     /// <param name="reached">The clusters that respond at the URLs of the setting.</param>
@@ -98,7 +98,9 @@ internal static class PairRules
     public static bool IsOutdated(Partner? record, SourceProbe other) =>
         record?.ClusterId != other.ClusterId || (record.Name.Length == 0 && other.Name.Length > 0);
 
-    private static bool MayNameEtcd(ReplicaState state) => state is { SourceId: not 0, Report.Kind: SourceKind.Etcd };
+    // The setting is often left as it was after a migration. Any other URL may be a standby's.
+    private static bool NamesFormerEtcd(ReplicaState state, string setting) => state is { SourceId: not 0, Report.Kind: SourceKind.Etcd }
+        && !EtcdMembers.Split(setting).Except(EtcdMembers.Split(state.Source)).Any();
 
     // If both stopped for each other, a restored copy at the standby's address would stop the production.
     private static bool HoldsTerm(ReplicaState state) => !state.IsDetached && (state.History.Last is not null || state.SourceId != 0);

@@ -22,7 +22,7 @@ public static class RetirementPlans
         _ when mode != ClusterMode.Primary =>
             new(null, $"this cluster's mode is {mode}, and only a primary is known to have the last state: run the command at the primary"),
         _ when known.Version < ClusterVersion.NamedPartner => ReplicaPlans.NeedsUpgrade,
-        var it when PairRules.IsPaired(it, hasSetting: true) => new(
+        var it when it.Partner is not null || it.Standbys.Any(standby => standby.ClusterId != 0) => new(
             null,
             $"this cluster has a standby{(it.Partner is { } partner ? $", {partner}," : ",")} where applications could stay unnoticed: "
             + "stop that for good, and run 'paxosctl replica forget' here"),

@@ -36,6 +36,17 @@ public sealed class PairRulesTests
 
     private static readonly SourceProbe Etcd = new(Other, 40, SourceKind.Etcd, "url");
 
+    // The setting, the kind of the former source, and whether a partner may be at one of the URLs.
+    public static TheoryData<string, SourceKind, bool> Settings => new()
+    {
+        { "", SourceKind.Paxos, false },
+        { "http://one", SourceKind.Paxos, true },
+        { "http://one", SourceKind.Etcd, false },
+        { "http://two/,http://one", SourceKind.Etcd, false },
+        { "http://west", SourceKind.Etcd, true },
+        { "http://one,http://west", SourceKind.Etcd, true },
+    };
+
     [Fact]
     [Trait("Rule", "Y13")]
     public void A_standby_is_recorded_with_the_first_term_before_it_may_copy()
@@ -117,26 +128,22 @@ public sealed class PairRulesTests
 
     [Theory]
     [Trait("Rule", "Y12")]
-    [InlineData(false, SourceKind.Paxos, false)]
-    [InlineData(true, SourceKind.Paxos, true)]
-    [InlineData(true, SourceKind.Etcd, false)]
-    public void A_record_of_the_last_release_makes_no_cluster_wait_that_did_not(bool hasSetting, SourceKind former, bool isPaired)
+    [MemberData(nameof(Settings))]
+    public void A_record_of_the_last_release_makes_those_clusters_wait_that_did(string setting, SourceKind former, bool isPaired)
     {
-        var state = Primary with { Partner = null, Standbys = new([new("", West)]), SourceId = Other, Report = new() { Kind = former } };
+        var state = PromotedFrom(former) with { Standbys = new([new("", West)]) };
 
-        Assert.Equal(isPaired, PairRules.IsPaired(state, hasSetting));
+        Assert.Equal(isPaired, PairRules.IsPaired(state, setting));
     }
 
     [Theory]
     [Trait("Rule", "Y12")]
-    [InlineData(false, SourceKind.Paxos, false)]
-    [InlineData(true, SourceKind.Paxos, true)]
-    [InlineData(true, SourceKind.Etcd, false)]
-    public void A_promoted_cluster_without_a_record_asks_before_it_writes(bool hasSetting, SourceKind former, bool asks)
+    [MemberData(nameof(Settings))]
+    public void A_promoted_cluster_without_a_record_asks_before_it_writes(string setting, SourceKind former, bool asks)
     {
-        var state = Primary with { Partner = null, SourceId = Other, Report = new() { Kind = former } };
+        var state = PromotedFrom(former);
 
-        Assert.Equal((false, asks), (PairRules.IsPaired(state, hasSetting), PairRules.MustAskFirst(state, hasSetting)));
+        Assert.Equal((false, asks), (PairRules.IsPaired(state, setting), PairRules.MustAskFirst(state, setting)));
     }
 
     [Fact]
@@ -201,6 +208,9 @@ public sealed class PairRulesTests
 
     private static ReplicaResult Read(ReplicaState state, long revision = 40) =>
         new(revision, Keys: 7, state, true, false, false) { Version = ClusterVersion.Newest };
+
+    private static ReplicaState PromotedFrom(SourceKind kind) =>
+        Primary with { Partner = null, Source = "http://one,http://two", SourceId = Other, Report = new() { Kind = kind } };
 
     private static SourceProbe At(ulong id, ReplicaState state, long revision = 40) =>
         SourceProbe.Of(id, "url", Read(state, revision)) with { Name = id switch { East => "east", West => "west", _ => "other" } };
