@@ -70,12 +70,13 @@ internal sealed class FeederElection(FeederContext context) : FeederRoutine(cont
     private IEnumerable<FeederCall> SendHeartbeat(Tenure tenure)
     {
         var report = tenure.CreateReport();
+        var condition = tenure.Problem?.Condition;
         var urls = tenure.Probe is { } probe ? EtcdMembers.Follow(probe.Urls, tenure.Members) ?? probe.Urls : State.Source;
         yield return new StoreCall(new ReportProgress(urls, report) { Epoch = tenure.Epoch });
         Problem = null;
         yield return new Pause(HeartbeatMilliseconds, () => Context.Tenure != tenure || HasNews());
 
-        bool HasNews() => tenure.Problem?.Condition != report.Problem?.Condition || tenure.Report.Compared != report.Compared
+        bool HasNews() => tenure.Problem?.Condition != condition || tenure.Report.Compared != report.Compared
             || tenure.Report.AwaitsPromotion != report.AwaitsPromotion;
     }
 

@@ -81,6 +81,10 @@ public sealed record ReplicaHealth(ReplicaCondition Condition, string Sentence)
             { Fault: { } fault } => Of(fault, context.Revision),
             _ when election.Problem is { } own => Of(own, state.Mode),
             _ when FenceHealth.Of(context, problem, lag) is { } fence => fence,
+
+            // Only a refusal is logged like this without a fault: see Tenure.ToLoggable.
+            _ when problem?.Condition == ReplicaCondition.Lagging =>
+                Of(problem with { Condition = ReplicaCondition.SourceRefuses }, state.Mode),
             _ when problem is not null => Of(problem, state.Mode),
             _ => OfStage(context.Known!, lag),
         };

@@ -109,15 +109,9 @@ internal sealed class SourceMonitor(FeederContext context) : FeederWorker(contex
             ? command
             : null;
 
-    // Until the own cluster version has risen, its log cannot record the condition.
     private IEnumerable<FeederCall> CheckAdmission(SourceProbe source)
     {
-        if (State.Mode == ClusterMode.Superseded || !PairRules.NamesPartner(Context.Self))
-        {
-            yield break;
-        }
-
-        if (PairRules.FindRefusal(source, Context.Self) is { } refusal)
+        if (State.Mode != ClusterMode.Superseded && PairRules.FindRefusal(source, Context.Self) is { } refusal)
         {
             yield return Fail(ReplicaCondition.SourceRefuses, refusal);
         }

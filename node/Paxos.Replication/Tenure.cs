@@ -115,10 +115,16 @@ internal sealed class Tenure
         {
             LagMilliseconds = Math.Max(0, age - SourceMonitor.IntervalMilliseconds),
             CurrentAt = context.Date - age,
-            Problem = Problem,
+            Problem = ToLoggable(Problem),
             WriteMilliseconds = context.WriteMilliseconds,
         };
     }
+
+    // A log of the cluster version 0.8 lacks that condition. ReplicaHealth translates it back.
+    private ReplicaProblem? ToLoggable(ReplicaProblem? problem) =>
+        problem?.Condition == ReplicaCondition.SourceRefuses && !PairRules.NamesPartner(context.Self)
+            ? problem with { Condition = ReplicaCondition.Lagging }
+            : problem;
 
     private long DateOf(Instant instant) => context.Date - context.Now.Since(instant);
 }
