@@ -73,8 +73,9 @@ internal sealed record RoleMark(Slot Slot, PairRole Role, DateTimeOffset Date, D
         };
 
         // Version 0.8 has logged no shared revision, only the successor's date. That clock may widen a refusal, and never narrows one.
+        // The successor may have written within the millisecond of its promotion.
         var since = role != PairRole.Superseded ? currentAt
-            : state is { SharedRevision: null, Supersession: { } ended } ? NameFields.ToDate((ulong)ended.From)
+            : state is { SharedRevision: null, Supersession: { } ended } ? NameFields.ToDate((ulong)(ended.From - 1))
             : null;
         return new(slot, role, date, since < date ? since.Value : date)
         {

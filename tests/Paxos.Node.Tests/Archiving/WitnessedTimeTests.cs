@@ -72,7 +72,8 @@ public sealed class WitnessedTimeTests
         site.Write(10);
         site.Supersede(promotedAt, shared: 0);
 
-        AssertBlind(site, promotedAt, DateTimeOffset.MaxValue, "has replaced this one");
+        AssertBlind(site, promotedAt.AddMilliseconds(-1), DateTimeOffset.MaxValue, "has replaced this one");
+        Assert.Throws<UnwitnessedTimeException>(() => Restore(site, new() { At = promotedAt }));
     }
 
     [Theory]
