@@ -94,6 +94,14 @@ internal sealed class InitialCopy(FeederContext context, FeederWorker worker)
             copiedKeys = (int)copied.Result.Digest.Keys;
         }
 
+        // Otherwise each retry would read up to a page again before it made progress, and a bad link could keep it from making any.
+        if (copiedKeys > 1)
+        {
+            var allButLast = new StoreCall(new ReadKeyDigest(from, copiedKeys - 1));
+            yield return allButLast;
+            (from, copiedKeys) = (allButLast.Result.Digest!.Next, 1);
+        }
+
         var rest = new ReadSourceRange(new(from, KeyRange.Unbounded), context.Revision, FirstPageKeys);
         for (var pager = new SourcePager(context.Options, rest, sizes); !pager.IsDone;)
         {
@@ -105,7 +113,7 @@ internal sealed class InitialCopy(FeederContext context, FeederWorker worker)
                 continue;
             }
 
-            // The store's last page is read again to find its end. Writing it again would fill the log while a problem lasts.
+            // The store's last key is read again. Writing it again would fill the log while a problem lasts.
             foreach (var call in CopyPage(page with { Keys = [.. page.Keys.Skip(copiedKeys)] }))
             {
                 yield return call;

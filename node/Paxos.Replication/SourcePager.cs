@@ -14,6 +14,9 @@ public sealed class SourcePager(FeederOptions options, ReadSourceRange whole, So
 
     private long limit = whole.Limit;
 
+    // After a response that was too large, a fast growth would ask for the same again at every other read.
+    private bool growsSlowly = sizes is null;
+
     /// <summary>The first key of the next read.</summary>
     public ReadOnlyMemory<byte> From { get; private set; } = whole.Range.From;
 
@@ -42,11 +45,12 @@ public sealed class SourcePager(FeederOptions options, ReadSourceRange whole, So
         if (read.Result.IsTooLarge && read.Limit > 1)
         {
             limit = Math.Max(1, read.Limit / ShrinkFactor);
+            growsSlowly = true;
             return false;
         }
 
         var fitting = read.Limit * options.PageBytes / Math.Max(1, read.Result.Keys.Sum(Entries.BytesOf));
-        limit = sizes is null ? Math.Clamp(fitting, 1, 2 * read.Limit) : ShrinkFactor * read.Limit;
+        limit = growsSlowly ? Math.Clamp(fitting, 1, 2 * read.Limit) : ShrinkFactor * read.Limit;
         From = CoveredBy(read).RangeEnd;
         IsDone = From.Span.SequenceEqual(whole.Range.RangeEnd.Span);
         return true;
