@@ -91,6 +91,9 @@ internal sealed class ArchiveProcedures(Fleet fleet, Habits habits)
             var drill = fleet.Start(fleet.FreeSite!, original.Manifest with { Archive = archive, Restore = source, Source = null });
             AwaitRestore(drill, state);
             fleet.Destroy(drill);
+
+            // Its manifest goes with it, so a later drill asks anew, even for the same time.
+            drill.RestoredFrom = null;
             fleet.Pass(archive is null ? TimeSpan.Zero : Times.Audit);
         }
     }
