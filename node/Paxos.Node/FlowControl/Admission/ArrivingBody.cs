@@ -39,7 +39,7 @@ internal sealed class ArrivingBody(PipeReader body)
         var isDoneWaiting = false;
 
         // The web server counts a read that a token has cancelled as still waiting, and would later close the connection as too slow.
-        using (tick.UnsafeRegister(static reader => ((PipeReader)reader!).CancelPendingRead(), body))
+        using (tick.UnsafeRegister(static reader => Interrupt((PipeReader)reader!), body))
         {
             while (!isDoneWaiting && !tick.IsCancellationRequested)
             {
@@ -78,6 +78,21 @@ internal sealed class ArrivingBody(PipeReader body)
             {
                 return read.IsCompleted;
             }
+        }
+    }
+
+    // Runs on the timer's thread, where an exception would end the process.
+    private static void Interrupt(PipeReader body)
+    {
+        try
+        {
+            body.CancelPendingRead();
+        }
+#pragma warning disable CA1031 // The reader of an aborted request throws whatever has aborted it.
+        catch (Exception)
+#pragma warning restore CA1031
+        {
+            // The pending read ends with the same error, and reports it.
         }
     }
 

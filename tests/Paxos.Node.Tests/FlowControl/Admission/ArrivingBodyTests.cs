@@ -71,6 +71,37 @@ public sealed class ArrivingBodyTests : IDisposable
         Assert.Equal(Message, read.Buffer.ToArray());
     }
 
-    private Task<bool> ReceiveAsync() =>
-        new ArrivingBody(pipe.Reader).TryReceiveSmallAsync(new CallReservation(budget, new(), default), budget, tick.Token).AsTask();
+    [Theory]
+    [InlineData(typeof(IOException))]
+    [InlineData(typeof(OperationCanceledException))]
+    public async Task Tick_that_finds_an_aborted_request_leaves_the_error_to_its_read(Type errorType)
+    {
+        var error = (Exception)Activator.CreateInstance(errorType)!;
+        var receiving = ReceiveAsync(new AbortedReader(pipe.Reader, error));
+
+        await tick.CancelAsync();
+        await pipe.Writer.CompleteAsync(error);
+
+        Assert.Same(error, await Record.ExceptionAsync(() => receiving));
+    }
+
+    private Task<bool> ReceiveAsync(PipeReader? body = null) => new ArrivingBody(body ?? pipe.Reader)
+        .TryReceiveSmallAsync(new CallReservation(budget, new(), default), budget, tick.Token).AsTask();
+
+    // Kestrel's reader in the moment after a request was aborted, and before the pending read has ended.
+    private sealed class AbortedReader(PipeReader reader, Exception error) : PipeReader
+    {
+        public override ValueTask<ReadResult> ReadAsync(CancellationToken cancellationToken = default) =>
+            reader.ReadAsync(cancellationToken);
+
+        public override bool TryRead(out ReadResult result) => throw error;
+
+        public override void AdvanceTo(SequencePosition consumed) => throw error;
+
+        public override void AdvanceTo(SequencePosition consumed, SequencePosition examined) => throw error;
+
+        public override void CancelPendingRead() => throw error;
+
+        public override void Complete(Exception? exception = null) => throw error;
+    }
 }

@@ -7,9 +7,6 @@ namespace Paxos.Node.Tests.Network.Connections;
 
 public sealed class HostHeaderEncodingTests
 {
-    private const byte HeadersFrame = 0x1;
-    private const byte WindowFrame = 0x8;
-
     [Theory]
     [InlineData("localhost:6001", "localhost:6001")]
     [InlineData("http://a:1", "xxxxxxxxxx")]
@@ -31,42 +28,12 @@ public sealed class HostHeaderEncodingTests
         var address = new Uri(port.Address);
         using var client = new TcpClient(address.Host, address.Port);
         await using var stream = client.GetStream();
+        byte[] request = [.. Http2Frames.Preface, .. Http2Frames.Call(1, host), .. Http2Frames.EmptyMessage(1)];
 
-        await stream.WriteAsync(Request(host));
+        await stream.WriteAsync(request);
 
-        Assert.Equal(HeadersFrame, await FirstFrameOfTheAnswerAsync(stream));
-    }
-
-    // The preface, empty settings, and a call with an empty message (RFC 9113, section 4; RFC 7541, section 6.2.1 and appendix A).
-    private static byte[] Request(string host)
-    {
-        byte[] headers =
-        [
-            0x83, 0x86, .. Literal(0x41, host), .. Literal(0x44, "/etcdserverpb.KV/Range"), .. Literal(0x5f, "application/grpc"),
-        ];
-        return
-        [
-            .. "PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n"u8, .. Frame(0x4, 0, 0, []), .. Frame(HeadersFrame, 0x4, 1, headers),
-            .. Frame(0x0, 0x1, 1, new byte[5]),
-        ];
-    }
-
-    private static byte[] Literal(byte name, string value) => [name, (byte)value.Length, .. Encoding.ASCII.GetBytes(value)];
-
-    private static byte[] Frame(byte type, byte flags, byte stream, byte[] payload) =>
-        [0, 0, (byte)payload.Length, type, flags, 0, 0, 0, stream, .. payload];
-
-    // Settings and windows come before it; a rejection would be RST_STREAM.
-    private static async Task<byte> FirstFrameOfTheAnswerAsync(Stream stream)
-    {
-        var head = new byte[9];
-        do
-        {
-            await stream.ReadExactlyAsync(head);
-            await stream.ReadExactlyAsync(new byte[(head[0] << 16) | (head[1] << 8) | head[2]]);
-        }
-        while (head[8] != 1 || head[3] == WindowFrame);
-
-        return head[3];
+        // Settings and windows come before the response; a rejection would be RST_STREAM.
+        var first = await Http2Frames.ReadUntilAsync(stream, (type, call) => call == 1 && type != Http2Frames.Window);
+        Assert.Equal(Http2Frames.Headers, first);
     }
 }
