@@ -12,14 +12,18 @@ internal static class Http2Frames
     /// <summary>The preface, with empty settings.</summary>
     public static byte[] Preface => [.. "PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n"u8, .. Frame(0x4, 0, 0, [])];
 
-    /// <summary>The headers of a call of <c>Range</c> (RFC 7541, section 6.2.1 and appendix A).</summary>
-    public static byte[] Call(byte stream, string host) => Frame(
-        Headers,
-        0x4,
-        stream,
-        [0x83, 0x86, .. Literal(0x41, host), .. Literal(0x44, "/etcdserverpb.KV/Range"), .. Literal(0x5f, "application/grpc")]);
+    /// <summary>The headers of a gRPC call (RFC 7541, section 6.2.1 and appendix A).</summary>
+    public static byte[] Call(byte stream, string host, string path = "/etcdserverpb.KV/Range", bool isTls = false)
+    {
+        var scheme = (byte)(isTls ? 0x87 : 0x86);
+        byte[] fields = [0x83, scheme, .. Literal(0x41, host), .. Literal(0x44, path), .. Literal(0x5f, "application/grpc")];
+        return Frame(Headers, 0x4, stream, fields);
+    }
 
     public static byte[] EmptyMessage(byte stream) => Frame(0x0, 0x1, stream, new byte[5]);
+
+    /// <summary>Bytes of a body that goes on.</summary>
+    public static byte[] Part(byte stream, byte[] bytes) => Frame(0x0, 0, stream, bytes);
 
     public static byte[] Cancel(byte stream) => Frame(0x3, 0, stream, [0, 0, 0, 0x8]);
 
