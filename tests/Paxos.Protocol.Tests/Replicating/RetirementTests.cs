@@ -104,6 +104,20 @@ public sealed class RetirementTests
         Assert.False(Run(new RetireStore(store.Replica.Sequence)).IsAccepted);
     }
 
+    // The cluster version 0.8 records a standby without a URL if that standby has only called.
+    [Theory]
+    [InlineData(SourceKind.Etcd, "")]
+    [InlineData(SourceKind.Etcd, "http://standby:1")]
+    [InlineData(SourceKind.Paxos, "")]
+    public void A_recorded_standby_blocks_the_retirement_whatever_the_cluster_has_copied(SourceKind kind, string standbyUrl)
+    {
+        var copied = new ReplicaState { Source = Etcd[0], SourceId = 5, Report = new() { Kind = kind } };
+        var withStandby = copied with { Standbys = new([new(standbyUrl, 2)]) };
+
+        Assert.False(RetirementPlans.Retire(Known with { State = copied }, ClusterMode.Primary).IsRefused);
+        Assert.Matches("replica forget", RetirementPlans.Retire(Known with { State = withStandby }, ClusterMode.Primary).Blocker);
+    }
+
     [Fact]
     public void The_undo_is_refused_unless_etcd_is_known_and_stopped()
     {
