@@ -19,6 +19,21 @@ public sealed class SimulationTests
         Assert.True(result.Counters.Writes > 0);
     }
 
+    public static TheoryData<string> PresetsWithFixedFeatures =>
+        ["faults", "changes", "users", "views", "quotas", "values", "slow", "leases", "distance", "thin"];
+
+    // Users run the newest cluster version, and the previous one while they upgrade.
+    [Theory]
+    [MemberData(nameof(PresetsWithFixedFeatures))]
+    public void A_preset_runs_both_cluster_versions(string name)
+    {
+        var first = Preset.All.Single(preset => preset.Name == name).FirstSeed;
+
+        var raises = Enumerable.Range(0, 4).Select(offset => SeedRun.Run(first + (ulong)offset).Counters.VersionRaises);
+
+        Assert.Equal([0, 1], raises.Distinct().Order());
+    }
+
     [Fact]
     public void The_same_seed_gives_the_same_trace_with_text_and_without()
     {

@@ -21,9 +21,8 @@ internal sealed class HealthRun : Simulation
     private readonly ClaimChecker checker;
 
     private HealthRun(Scenario scenario)
-        : base(scenario)
+        : base(scenario, hasTwoVersions: scenario.Seed % 3 == 0)
     {
-        World.Programs = new(World, hasTwoVersions: scenario.Seed % 3 == 0);
         Book = new RequestBook(World);
         claims = new Claims(World, Plan.Faults.LastingSyncMilliseconds + Plan.Faults.StallMilliseconds);
         faults = new LastingFaults(World);

@@ -1,6 +1,5 @@
 using Paxos.Consensus.Roles;
 using Paxos.Primitives;
-using Paxos.Primitives.Encoding;
 using Paxos.Simulator.Applications;
 using Paxos.Simulator.Features;
 
@@ -9,19 +8,16 @@ namespace Paxos.Simulator.Running;
 /// <summary>What every run of the roles has: a world, the requests of its applications, and waits bounded in virtual time.</summary>
 internal abstract class Simulation : ISeededRun
 {
-    protected Simulation(Scenario scenario, Func<ClusterPlan, ClusterPlan>? adjust = null)
+    protected Simulation(Scenario scenario, Func<ClusterPlan, ClusterPlan>? adjust = null, bool? hasTwoVersions = null)
     {
         var random = new Prng(scenario.Seed);
         var drawn = ClusterPlan.Draw(scenario, random);
         Plan = adjust?.Invoke(drawn) ?? drawn;
         World = Plan.Build(random, scenario.Trace);
-        World.Programs = scenario.IsMixed ? new(World, scenario.Has(Feature.TwoVersions)) : null;
 
-        // A learner's log refers to its value files only at the newest cluster version. A quarter of the seeds stay below it.
-        foreach (var process in World.Processes.Where(_ => !scenario.IsMixed && World.HasValueFiles && scenario.Seed % 4 != 0))
-        {
-            process.Version = $"{ClusterVersion.Newest}.0";
-        }
+        // With fixed features, every fourth seed announces no version, so its cluster keeps the previous one, as during an upgrade.
+        var staysBelowNewest = hasTwoVersions is null && !scenario.IsMixed && scenario.Seed % 4 == 0;
+        World.Programs = staysBelowNewest ? null : new(World, hasTwoVersions ?? scenario.Has(Feature.TwoVersions));
     }
 
     /// <summary>The cluster.</summary>
