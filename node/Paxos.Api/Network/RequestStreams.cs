@@ -31,7 +31,9 @@ public static class RequestStreams
     {
         await foreach (var request in requests)
         {
-            if (call.ResponseAsync.IsCompleted || !await call.RequestStream.TryWriteAsync(request))
+            // If the call ends while a write waits for HTTP/2 flow control, that write may never complete, not even at the deadline.
+            var write = call.RequestStream.TryWriteAsync(request);
+            if (await Task.WhenAny(call.ResponseAsync, write) != write || !await write)
             {
                 return await call;
             }
